@@ -1,58 +1,28 @@
 package dev.pharos.testkit.subject;
 
-import dev.pharos.core.command.Subject;
-import dev.pharos.server.cluster.codec.ByteReader;
-import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.Fields;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.codec.SubjectCodec;
-import java.util.Map;
 import java.util.SortedMap;
 
-/** Binary format of {@link Counters}; {@code number} is its type of command and kind of part. */
-record CounterCodec(int number) implements SubjectCodec<Counters.Add, SortedMap<String, Long>> {
-    @Override
-    public Subject<Counters.Add, SortedMap<String, Long>> subject() {
-        return Counters.SUBJECT;
+/** Binary format of {@link Counters}. */
+final class CounterCodec {
+    private CounterCodec() {}
+
+    /** Creates the codec. {@code number} is its type of command and its kind of part. */
+    static SubjectCodec<Counters.Add, SortedMap<String, Long>> create(int number) {
+        SubjectCodec<Counters.Add, SortedMap<String, Long>> codec =
+                new SubjectCodec<>(Counters.SUBJECT);
+        codec.parts(
+                number,
+                SortedMap::entrySet,
+                Format.entry(Format.TEXT, Format.INT64),
+                (view, one) -> Counters.with(view, one.getKey(), one.getValue()));
+        codec.commands().add(number, Counters.Add.class, CounterCodec::add);
+        return codec;
     }
 
-    @Override
-    public boolean hasType(int type) {
-        return type == number;
-    }
-
-    @Override
-    public void write(ByteWriter out, Counters.Add command) {
-        out.int8(number);
-        out.text(command.name());
-        out.int64(command.amount());
-    }
-
-    @Override
-    public Counters.Add read(int type, ByteReader in) {
-        return new Counters.Add(in.text(), in.int64());
-    }
-
-    @Override
-    public boolean hasKind(int kind) {
-        return kind == number;
-    }
-
-    @Override
-    public void writeParts(SortedMap<String, Long> view, Parts parts) {
-        view.entrySet().forEach(one -> parts.add(number, CounterCodec::counter, one));
-    }
-
-    private static void counter(ByteWriter out, Map.Entry<String, Long> counter) {
-        out.text(counter.getKey());
-        out.int64(counter.getValue());
-    }
-
-    @Override
-    public SortedMap<String, Long> readPart(SortedMap<String, Long> view, int kind, ByteReader in) {
-        return Counters.with(view, in.text(), in.int64());
-    }
-
-    @Override
-    public boolean isSecret() {
-        return false;
+    private static Counters.Add add(Fields<Counters.Add> io) {
+        return new Counters.Add(io.text(Counters.Add::name), io.int64(Counters.Add::amount));
     }
 }

@@ -70,7 +70,7 @@ final class NewSubjectTest {
             new Subjects(
                     Stream.concat(
                                     Subjects.STANDARD.codecs().stream(),
-                                    Stream.of(new CounterCodec(250)))
+                                    Stream.of(CounterCodec.create(250)))
                             .toList());
     private static final ComponentSettings SETTINGS = ComponentSettings.standard();
     private static final Caller OPERATOR = new Caller("127.0.0.1", "", "", Caller.OPERATOR);
@@ -100,7 +100,7 @@ final class NewSubjectTest {
     void cannotTakeTheNumberOfAnotherSubject() {
         for (int taken : List.of(1, 13, 33, 65)) {
             List<SubjectCodec<?, ?>> codecs =
-                    List.of(Subjects.STANDARD.codecs().getFirst(), new CounterCodec(taken));
+                    List.of(Subjects.STANDARD.codecs().getFirst(), CounterCodec.create(taken));
             assertThatThrownBy(() -> new Subjects(codecs))
                     .hasMessage("two codecs use the same type or kind number: " + taken);
         }

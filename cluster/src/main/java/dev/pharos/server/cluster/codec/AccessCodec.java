@@ -22,257 +22,188 @@ import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.access.AuditEntry;
 import dev.pharos.core.access.Permission;
 import dev.pharos.core.access.User;
-import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.Author;
-import dev.pharos.core.config.Configuration.AuditStamp;
-import dev.pharos.core.memory.ImmutableTreeMap;
 
 /** Binary format of accounts and the audit trail. */
-final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
-    private static final int CREATE_USER = 65;
-    private static final int CHANGE_PASSWORD = 66;
-    private static final int REMOVE_USER = 67;
-    private static final int CREATE_FIRST_ADMIN = 68;
-    private static final int GRANT_ROLE = 69;
-    private static final int REVOKE_ROLE = 70;
-    private static final int GRANT_PERMISSION = 71;
-    private static final int REVOKE_PERMISSION = 72;
-    private static final int SET_SIGNING_KEY = 73;
-    private static final int RECORD_CHANGE = 74;
-    private static final int CREATE_TOKEN = 114;
-    private static final int REVOKE_TOKEN = 115;
-    private static final int RECORD_TOKEN_USES = 116;
+final class AccessCodec {
+    static final int USER = 10;
+    static final int PERMISSION = 11;
     private static final int CODED = 118;
 
-    private static final int COUNTERS = 9;
-    private static final int USER = 10;
-    private static final int PERMISSION = 11;
-    private static final int AUDIT = 12;
-    private static final int TOKEN = 30;
-
-    @Override
-    public Subject<AccessCommand, AccessView> subject() {
-        return AccessState.SUBJECT;
+    /** The format of a command after its author and its time, with which every command begins. */
+    private interface Signed<C> {
+        C fields(Fields<C> io, Author by, long at);
     }
 
-    @Override
-    public boolean hasType(int type) {
-        return (type >= CREATE_USER && type <= RECORD_CHANGE)
-                || (type >= CREATE_TOKEN && type <= RECORD_TOKEN_USES)
-                || type == CODED;
+    private AccessCodec() {}
+
+    static SubjectCodec<AccessCommand, AccessView> create() {
+        SubjectCodec<AccessCommand, AccessView> codec = new SubjectCodec<>(AccessState.SUBJECT);
+        codec.setSecret();
+        codec.head(9, AccessCodec::counters);
+        codec.parts(USER, view -> view.users().values(), AccessCodec::user, AccessView::with);
+        codec.parts(
+                PERMISSION,
+                view -> view.permissions().values(),
+                AccessCodec::permission,
+                AccessView::with);
+        codec.parts(30, view -> view.tokens().values(), AccessCodec::token, AccessView::with);
+        codec.parts(12, view -> view.audit().values(), AccessCodec::entry, AccessView::with);
+
+        Variants<AccessCommand> all = codec.commands();
+        all.add(65, CreateUser.class, signed(AccessCodec::createUser));
+        all.add(66, ChangePassword.class, signed(AccessCodec::changePassword));
+        all.add(67, RemoveUser.class, signed(AccessCodec::removeUser));
+        all.add(68, CreateFirstAdmin.class, signed(AccessCodec::createFirstAdmin));
+        all.add(69, GrantRole.class, signed(AccessCodec::grantRole));
+        all.add(70, RevokeRole.class, signed(AccessCodec::revokeRole));
+        all.add(71, GrantPermission.class, signed(AccessCodec::grantPermission));
+        all.add(72, RevokePermission.class, signed(AccessCodec::revokePermission));
+        all.add(73, SetSigningKey.class, signed(AccessCodec::setSigningKey));
+        all.add(74, RecordChange.class, signed(AccessCodec::recordChange));
+        all.add(114, CreateToken.class, signed(AccessCodec::createToken));
+        all.add(115, RevokeToken.class, signed(AccessCodec::revokeToken));
+        all.add(116, RecordTokenUses.class, signed(AccessCodec::recordTokenUses));
+        Format<AccessCommand> inner = Format.of(all::write, in -> readInner(all, in));
+        all.add(
+                CODED,
+                Coded.class,
+                signed((io, _, _) -> new Coded(io.field(Coded::command, inner))));
+        return codec;
     }
 
-    @Override
-    public void write(ByteWriter out, AccessCommand command) {
-        out.int8(type(command));
-        ConfigCommandCodec.author(out, command.author());
-        out.int64(command.atMillis());
-        switch (command) {
-            case CreateUser create -> texts(out, create.name(), create.passwordHash());
-            case ChangePassword change -> texts(out, change.name(), change.passwordHash());
-            case RemoveUser remove -> out.text(remove.name());
-            case CreateFirstAdmin create -> texts(out, create.name(), create.passwordHash());
-            case GrantRole grant -> texts(out, grant.role(), grant.user());
-            case RevokeRole revoke -> {
-                out.text(revoke.role());
-                out.optional(revoke.user(), ByteWriter::text);
-            }
-            case GrantPermission grant -> permission(out, grant.permission());
-            case RevokePermission revoke -> permission(out, revoke.permission());
-            case SetSigningKey set -> out.text(set.key());
-            case RecordChange change -> out.text(change.change());
-            case CreateToken create -> {
-                texts(out, create.name(), create.hash());
-                out.each(create.roles(), ByteWriter::text);
-                out.int64(create.expiresMillis());
-            }
-            case RevokeToken revoke -> out.text(revoke.name());
-            case Coded coded -> write(out, coded.command());
-            case RecordTokenUses used -> out.each(used.uses(), AccessCodec::tokenUse);
-        }
+    private static <C extends AccessCommand> Format<C> signed(Signed<C> rest) {
+        return io ->
+                rest.fields(
+                        io,
+                        io.field(AccessCommand::author, ConfigFields.AUTHOR),
+                        io.int64(AccessCommand::atMillis));
     }
 
-    private static int type(AccessCommand command) {
-        return switch (command) {
-            case CreateUser _ -> CREATE_USER;
-            case ChangePassword _ -> CHANGE_PASSWORD;
-            case RemoveUser _ -> REMOVE_USER;
-            case CreateFirstAdmin _ -> CREATE_FIRST_ADMIN;
-            case GrantRole _ -> GRANT_ROLE;
-            case RevokeRole _ -> REVOKE_ROLE;
-            case GrantPermission _ -> GRANT_PERMISSION;
-            case RevokePermission _ -> REVOKE_PERMISSION;
-            case SetSigningKey _ -> SET_SIGNING_KEY;
-            case RecordChange _ -> RECORD_CHANGE;
-            case CreateToken _ -> CREATE_TOKEN;
-            case RevokeToken _ -> REVOKE_TOKEN;
-            case Coded _ -> CODED;
-            case RecordTokenUses _ -> RECORD_TOKEN_USES;
-        };
-    }
-
-    @Override
-    public AccessCommand read(int type, ByteReader in) {
-        Author author = ConfigCommandCodec.author(in);
-        long atMillis = in.int64();
-        return switch (type) {
-            case CREATE_USER -> new CreateUser(in.text(), in.text(), author, atMillis);
-            case CHANGE_PASSWORD -> new ChangePassword(in.text(), in.text(), author, atMillis);
-            case REMOVE_USER -> new RemoveUser(in.text(), author, atMillis);
-            case CREATE_FIRST_ADMIN -> new CreateFirstAdmin(in.text(), in.text(), author, atMillis);
-            case GRANT_ROLE -> new GrantRole(in.text(), in.text(), author, atMillis);
-            case REVOKE_ROLE ->
-                    new RevokeRole(in.text(), in.optional(ByteReader::text), author, atMillis);
-            case GRANT_PERMISSION -> new GrantPermission(permission(in), author, atMillis);
-            case REVOKE_PERMISSION -> new RevokePermission(permission(in), author, atMillis);
-            case SET_SIGNING_KEY -> new SetSigningKey(in.text(), author, atMillis);
-            case RECORD_CHANGE -> new RecordChange(in.text(), author, atMillis);
-            case CREATE_TOKEN ->
-                    new CreateToken(
-                            in.text(),
-                            in.text(),
-                            in.each(ByteReader::word),
-                            in.int64(),
-                            author,
-                            atMillis);
-            case REVOKE_TOKEN -> new RevokeToken(in.text(), author, atMillis);
-            case RECORD_TOKEN_USES ->
-                    new RecordTokenUses(in.each(AccessCodec::tokenUse), author, atMillis);
-            case CODED -> coded(in.int8(), in);
-            default -> throw in.broken("a command of the unknown type " + type);
-        };
-    }
-
-    private Coded coded(int type, ByteReader in) {
+    private static AccessCommand readInner(Variants<AccessCommand> commands, ByteReader in) {
+        int type = in.int8();
         if (type == CODED) {
             throw in.broken("a coded command inside another coded command");
         }
-        return new Coded(read(type, in));
+        return commands.read(type, in);
     }
 
-    /** Returns whether snapshot parts of this kind contain a user or a permission. */
-    static boolean isUserOrPermission(int kind) {
-        return kind == USER || kind == PERMISSION;
+    private static CreateUser createUser(Fields<CreateUser> io, Author by, long at) {
+        return new CreateUser(io.text(CreateUser::name), io.text(CreateUser::passwordHash), by, at);
     }
 
-    @Override
-    public boolean hasKind(int kind) {
-        return (kind >= COUNTERS && kind <= AUDIT) || kind == TOKEN;
+    private static ChangePassword changePassword(Fields<ChangePassword> io, Author by, long at) {
+        return new ChangePassword(
+                io.text(ChangePassword::name), io.text(ChangePassword::passwordHash), by, at);
     }
 
-    @Override
-    public void writeParts(AccessView view, Parts parts) {
-        parts.add(COUNTERS, AccessCodec::counters, view);
-        view.users().values().forEach(one -> parts.add(USER, AccessCodec::user, one));
-        view.permissions()
-                .values()
-                .forEach(one -> parts.add(PERMISSION, AccessCodec::permission, one));
-        view.tokens().values().forEach(one -> parts.add(TOKEN, AccessCodec::token, one));
-        view.audit().values().forEach(one -> parts.add(AUDIT, AccessCodec::entry, one));
+    private static RemoveUser removeUser(Fields<RemoveUser> io, Author by, long at) {
+        return new RemoveUser(io.text(RemoveUser::name), by, at);
     }
 
-    @Override
-    public AccessView readPart(AccessView view, int kind, ByteReader in) {
-        return switch (kind) {
-            case COUNTERS -> counters(in);
-            case USER -> view.with(new User(in.text(), in.text(), in.each(ByteReader::word)));
-            case PERMISSION -> view.with(permission(in));
-            case TOKEN -> view.with(token(in));
-            case AUDIT ->
-                    view.with(
-                            new AuditEntry(
-                                    in.int64(),
-                                    in.int64(),
-                                    ConfigCommandCodec.author(in),
-                                    in.text()));
-            default -> throw in.broken("a part of the unknown kind " + kind);
-        };
+    private static CreateFirstAdmin createFirstAdmin(
+            Fields<CreateFirstAdmin> io, Author by, long at) {
+        return new CreateFirstAdmin(
+                io.text(CreateFirstAdmin::name), io.text(CreateFirstAdmin::passwordHash), by, at);
     }
 
-    @Override
-    public boolean isSecret() {
-        return true;
+    private static GrantRole grantRole(Fields<GrantRole> io, Author by, long at) {
+        return new GrantRole(io.text(GrantRole::role), io.text(GrantRole::user), by, at);
     }
 
-    private static void texts(ByteWriter out, String first, String second) {
-        out.text(first);
-        out.text(second);
+    private static RevokeRole revokeRole(Fields<RevokeRole> io, Author by, long at) {
+        return new RevokeRole(
+                io.text(RevokeRole::role), io.optional(RevokeRole::user, Format.TEXT), by, at);
     }
 
-    private static void permission(ByteWriter out, Permission permission) {
-        out.text(permission.role());
-        out.text(permission.resource());
-        out.text(permission.action());
+    private static GrantPermission grantPermission(Fields<GrantPermission> io, Author by, long at) {
+        return new GrantPermission(
+                io.field(GrantPermission::permission, AccessCodec::permission), by, at);
     }
 
-    private static Permission permission(ByteReader in) {
-        return new Permission(in.word(), in.word(), in.word());
+    private static RevokePermission revokePermission(
+            Fields<RevokePermission> io, Author by, long at) {
+        return new RevokePermission(
+                io.field(RevokePermission::permission, AccessCodec::permission), by, at);
     }
 
-    private static void counters(ByteWriter out, AccessView access) {
-        out.optional(access.signingKey(), ByteWriter::text);
-        out.flag(access.isClaimed());
-        out.int64(access.lastEntry());
+    private static SetSigningKey setSigningKey(Fields<SetSigningKey> io, Author by, long at) {
+        return new SetSigningKey(io.text(SetSigningKey::key), by, at);
     }
 
-    private static AccessView counters(ByteReader in) {
+    private static RecordChange recordChange(Fields<RecordChange> io, Author by, long at) {
+        return new RecordChange(io.text(RecordChange::change), by, at);
+    }
+
+    private static CreateToken createToken(Fields<CreateToken> io, Author by, long at) {
+        return new CreateToken(
+                io.text(CreateToken::name),
+                io.text(CreateToken::hash),
+                io.list(CreateToken::roles, Format.WORD),
+                io.int64(CreateToken::expiresMillis),
+                by,
+                at);
+    }
+
+    private static RevokeToken revokeToken(Fields<RevokeToken> io, Author by, long at) {
+        return new RevokeToken(io.text(RevokeToken::name), by, at);
+    }
+
+    private static RecordTokenUses recordTokenUses(Fields<RecordTokenUses> io, Author by, long at) {
+        return new RecordTokenUses(io.list(RecordTokenUses::uses, AccessCodec::tokenUse), by, at);
+    }
+
+    private static AccessView counters(AccessView view, Fields<AccessView> io) {
         return new AccessView(
-                ImmutableTreeMap.empty(),
-                ImmutableTreeMap.empty(),
-                ImmutableTreeMap.empty(),
-                in.optional(ByteReader::text),
-                in.flag(),
-                ImmutableTreeMap.empty(),
-                in.int64());
+                view.users(),
+                view.tokens(),
+                view.permissions(),
+                io.optional(AccessView::signingKey, Format.TEXT),
+                io.flag(AccessView::isClaimed),
+                view.audit(),
+                io.int64(AccessView::lastEntry));
     }
 
-    private static void user(ByteWriter out, User user) {
-        out.text(user.name());
-        out.text(user.passwordHash());
-        out.each(user.roles(), ByteWriter::text);
+    private static User user(Fields<User> io) {
+        return new User(
+                io.text(User::name),
+                io.text(User::passwordHash),
+                io.list(User::roles, Format.WORD));
     }
 
-    private static void entry(ByteWriter out, AuditEntry entry) {
-        out.int64(entry.number());
-        out.int64(entry.atMillis());
-        ConfigCommandCodec.author(out, entry.author());
-        out.text(entry.stored());
+    private static Permission permission(Fields<Permission> io) {
+        return new Permission(
+                io.word(Permission::role),
+                io.word(Permission::resource),
+                io.word(Permission::action));
     }
 
-    private static void token(ByteWriter out, ApiToken token) {
-        texts(out, token.name(), token.hash());
-        out.each(token.roles(), ByteWriter::text);
-        ConfigCommandCodec.author(out, token.created().author());
-        out.int64(token.created().atMillis());
-        out.int64(token.expiresMillis());
-        use(out, token.lastUse());
+    private static AuditEntry entry(Fields<AuditEntry> io) {
+        return new AuditEntry(
+                io.int64(AuditEntry::number),
+                io.int64(AuditEntry::atMillis),
+                io.field(AuditEntry::author, ConfigFields.AUTHOR),
+                io.text(AuditEntry::stored));
     }
 
-    private static ApiToken token(ByteReader in) {
+    private static ApiToken token(Fields<ApiToken> io) {
         return new ApiToken(
-                in.text(),
-                in.text(),
-                in.each(ByteReader::word),
-                new AuditStamp(ConfigCommandCodec.author(in), in.int64()),
-                in.int64(),
-                use(in));
+                io.text(ApiToken::name),
+                io.text(ApiToken::hash),
+                io.list(ApiToken::roles, Format.WORD),
+                io.field(ApiToken::created, ConfigFields.STAMP),
+                io.int64(ApiToken::expiresMillis),
+                io.field(ApiToken::lastUse, AccessCodec::use));
     }
 
-    private static void tokenUse(ByteWriter out, TokenUse used) {
-        texts(out, used.name(), used.hash());
-        use(out, used.use());
+    private static TokenUse tokenUse(Fields<TokenUse> io) {
+        return new TokenUse(
+                io.text(TokenUse::name),
+                io.text(TokenUse::hash),
+                io.field(TokenUse::use, AccessCodec::use));
     }
 
-    private static TokenUse tokenUse(ByteReader in) {
-        return new TokenUse(in.text(), in.text(), use(in));
-    }
-
-    private static void use(ByteWriter out, ApiToken.Use use) {
-        out.int64(use.atMillis());
-        out.text(use.ip());
-    }
-
-    private static ApiToken.Use use(ByteReader in) {
-        return new ApiToken.Use(in.int64(), in.text());
+    private static ApiToken.Use use(Fields<ApiToken.Use> io) {
+        return new ApiToken.Use(io.int64(ApiToken.Use::atMillis), io.text(ApiToken.Use::ip));
     }
 }

@@ -6,6 +6,7 @@ import dev.pharos.core.naming.PersistentCommand;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Binary format of a Raft log entry. An entry begins with a one-byte format version, the two
@@ -25,8 +26,9 @@ public final class CommandBatchCodec {
     public static byte[] encode(Command<?> command, Subjects subjects) {
         ByteWriter out = new ByteWriter();
         switch (command) {
-            case ConfigCommand config -> ConfigCommandCodec.write(out, config);
-            case PersistentCommand persistent -> PersistentCommandCodec.write(out, persistent);
+            case ConfigCommand config -> ConfigCommandCodec.COMMANDS.write(out, config);
+            case PersistentCommand persistent ->
+                    PersistentCommandCodec.COMMANDS.write(out, persistent);
             default -> write(out, subjects.of(command), command);
         }
         return out.toBytes();
@@ -39,7 +41,7 @@ public final class CommandBatchCodec {
 
     private static <C extends Command<?>> void write(
             ByteWriter out, SubjectCodec<C, ?> codec, Command<?> command) {
-        codec.write(out, codec.subject().commands().cast(command));
+        codec.commands().write(out, codec.subject().commands().cast(command));
     }
 
     /** Builds an entry from encoded commands. */
@@ -65,20 +67,13 @@ public final class CommandBatchCodec {
      * @throws CodecException if the entry is invalid
      */
     public static CommandBatch batch(ByteBuffer entry) {
-        return batch(entry, Subjects.STANDARD);
+        return batch(entry, null, Subjects.STANDARD);
     }
 
-    /** Decodes a log entry with the codecs in {@code subjects}. */
-    public static CommandBatch batch(ByteBuffer entry, Subjects subjects) {
-        return batch(new ByteReader(entry), subjects);
-    }
-
-    /** Decodes an entry, and reuses equal strings from the pool to save memory. */
-    public static CommandBatch batch(ByteBuffer entry, StringPool strings, Subjects subjects) {
-        return batch(new ByteReader(entry, strings), subjects);
-    }
-
-    private static CommandBatch batch(ByteReader in, Subjects subjects) {
+    /** Decodes an entry. If there is a pool, equal strings are reused to save memory. */
+    public static CommandBatch batch(
+            ByteBuffer entry, @Nullable StringPool strings, Subjects subjects) {
+        ByteReader in = new ByteReader(entry, strings);
         ProposalId proposal = proposal(in);
         int count = in.int32();
         List<Command<?>> commands = new ArrayList<>();
@@ -109,11 +104,11 @@ public final class CommandBatchCodec {
     private static Command<?> command(ByteReader in, Subjects subjects) {
         int type = in.int8();
         if (ConfigCommandCodec.knows(type)) {
-            return ConfigCommandCodec.read(type, in);
+            return ConfigCommandCodec.COMMANDS.read(type, in);
         }
-        if (PersistentCommandCodec.knows(type)) {
-            return PersistentCommandCodec.read(type, in);
+        if (PersistentCommandCodec.COMMANDS.has(type)) {
+            return PersistentCommandCodec.COMMANDS.read(type, in);
         }
-        return subjects.ofType(type, in).read(type, in);
+        return subjects.ofType(type, in).commands().read(type, in);
     }
 }

@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.codec;
 
-import dev.pharos.core.command.Subject;
 import dev.pharos.core.encryption.EncryptionCommand;
 import dev.pharos.core.encryption.EncryptionCommand.Advance;
 import dev.pharos.core.encryption.EncryptionCommand.Begin;
@@ -10,99 +9,46 @@ import dev.pharos.core.encryption.EncryptionState;
 import dev.pharos.core.encryption.EncryptionView;
 import dev.pharos.core.encryption.EncryptionView.NodeKeys;
 import dev.pharos.core.encryption.EncryptionView.Phase;
-import dev.pharos.core.model.NodeId;
 
 /** Binary format of the encryption commands and state. */
-final class EncryptionCodec implements SubjectCodec<EncryptionCommand, EncryptionView> {
-    private static final int SURVEY = 104;
-    private static final int BEGIN = 105;
-    private static final int REPORT = 106;
-    private static final int ADVANCE = 107;
+final class EncryptionCodec {
+    private EncryptionCodec() {}
 
-    private static final int STATE = 25;
+    static SubjectCodec<EncryptionCommand, EncryptionView> create() {
+        SubjectCodec<EncryptionCommand, EncryptionView> codec =
+                new SubjectCodec<>(EncryptionState.SUBJECT);
+        codec.head(25, (_, io) -> state(io));
 
-    @Override
-    public Subject<EncryptionCommand, EncryptionView> subject() {
-        return EncryptionState.SUBJECT;
+        Variants<EncryptionCommand> all = codec.commands();
+        all.add(104, Survey.class, _ -> new Survey());
+        all.add(105, Begin.class, io -> new Begin(io.text(Begin::key)));
+        all.add(106, Report.class, EncryptionCodec::report);
+        all.add(107, Advance.class, EncryptionCodec::advance);
+        return codec;
     }
 
-    @Override
-    public boolean hasType(int type) {
-        return type >= SURVEY && type <= ADVANCE;
+    private static Report report(Fields<Report> io) {
+        return new Report(io.int64(Report::round), io.field(Report::keys, EncryptionCodec::keys));
     }
 
-    @Override
-    public void write(ByteWriter out, EncryptionCommand command) {
-        switch (command) {
-            case Survey _ -> out.int8(SURVEY);
-            case Begin(String key) -> {
-                out.int8(BEGIN);
-                out.text(key);
-            }
-            case Report(long round, NodeKeys keys) -> {
-                out.int8(REPORT);
-                out.int64(round);
-                keys(out, keys);
-            }
-            case Advance(long round, Phase phase, String trouble) -> {
-                out.int8(ADVANCE);
-                out.int64(round);
-                out.text(phase.name());
-                out.text(trouble);
-            }
-        }
+    private static Advance advance(Fields<Advance> io) {
+        return new Advance(
+                io.int64(Advance::round),
+                io.constant(Advance::phase, Phase.class),
+                io.text(Advance::trouble));
     }
 
-    @Override
-    public EncryptionCommand read(int type, ByteReader in) {
-        return switch (type) {
-            case SURVEY -> new Survey();
-            case BEGIN -> new Begin(in.text());
-            case REPORT -> new Report(in.int64(), keys(in));
-            case ADVANCE -> new Advance(in.int64(), in.constant(Phase.class), in.text());
-            default -> throw in.broken("a command of the unknown type " + type);
-        };
-    }
-
-    @Override
-    public boolean hasKind(int kind) {
-        return kind == STATE;
-    }
-
-    @Override
-    public void writeParts(EncryptionView view, Parts parts) {
-        parts.add(STATE, EncryptionCodec::state, view);
-    }
-
-    @Override
-    public EncryptionView readPart(EncryptionView view, int kind, ByteReader in) {
+    private static EncryptionView state(Fields<EncryptionView> io) {
         return new EncryptionView(
-                in.int64(),
-                in.constant(Phase.class),
-                in.text(),
-                in.text(),
-                in.each(EncryptionCodec::keys));
+                io.int64(EncryptionView::round),
+                io.constant(EncryptionView::phase, Phase.class),
+                io.text(EncryptionView::key),
+                io.text(EncryptionView::trouble),
+                io.list(EncryptionView::reports, EncryptionCodec::keys));
     }
 
-    @Override
-    public boolean isSecret() {
-        return false;
-    }
-
-    private static void state(ByteWriter out, EncryptionView view) {
-        out.int64(view.round());
-        out.text(view.phase().name());
-        out.text(view.key());
-        out.text(view.trouble());
-        out.each(view.reports(), EncryptionCodec::keys);
-    }
-
-    private static void keys(ByteWriter out, NodeKeys keys) {
-        out.text(keys.node().value());
-        out.each(keys.keys(), ByteWriter::text);
-    }
-
-    private static NodeKeys keys(ByteReader in) {
-        return new NodeKeys(new NodeId(in.text()), in.each(ByteReader::text));
+    private static NodeKeys keys(Fields<NodeKeys> io) {
+        return new NodeKeys(
+                io.field(NodeKeys::node, NamingFields.NODE), io.list(NodeKeys::keys, Format.TEXT));
     }
 }

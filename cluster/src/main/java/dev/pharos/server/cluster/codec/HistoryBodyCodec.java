@@ -17,8 +17,8 @@ public final class HistoryBodyCodec {
         ByteWriter out = new ByteWriter();
         out.int8(VERSION);
         ConfigFields.key(out, body.key());
-        ConfigCommandCodec.content(out, body.content());
-        ConfigCommandCodec.metadata(out, body.metadata());
+        ConfigFields.content(out, body.content());
+        ConfigFields.metadata(out, body.metadata());
         return out.toBytes();
     }
 
@@ -40,9 +40,7 @@ public final class HistoryBodyCodec {
         }
         HistoryRow.Body body =
                 new HistoryRow.Body(
-                        ConfigFields.key(in),
-                        ConfigCommandCodec.content(in),
-                        ConfigCommandCodec.metadata(in));
+                        ConfigFields.key(in), ConfigFields.content(in), ConfigFields.metadata(in));
         in.end();
         return body;
     }

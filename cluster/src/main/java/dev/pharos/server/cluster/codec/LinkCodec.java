@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.codec;
 
-import dev.pharos.core.command.Subject;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.link.LinkCommand;
 import dev.pharos.core.link.LinkCommand.RecordSynced;
@@ -10,189 +9,136 @@ import dev.pharos.core.link.LinkCommand.TakeOver;
 import dev.pharos.core.link.LinkState;
 import dev.pharos.core.link.LinkView;
 import dev.pharos.core.link.LinkView.Entry;
-import java.util.Optional;
-import java.util.function.BiConsumer;
+import dev.pharos.core.link.LinkView.Synced;
+import dev.pharos.server.cluster.codec.SubjectCodec.Parts;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
  * The binary format of links. A snapshot stores each password in a separate part, so that backups
  * can leave it out.
  */
-final class LinkCodec implements SubjectCodec<LinkCommand, LinkView> {
-    private static final int SAVE = 110;
-    private static final int REMOVE = 111;
-    private static final int TAKE_OVER = 112;
-    private static final int RECORD_SYNCED = 113;
-
+final class LinkCodec {
     private static final int ENTRY = 27;
     static final int PASSWORD = 28;
     private static final int SYNCED = 29;
 
-    @Override
-    public Subject<LinkCommand, LinkView> subject() {
-        return LinkState.SUBJECT;
+    private LinkCodec() {}
+
+    static SubjectCodec<LinkCommand, LinkView> create() {
+        SubjectCodec<LinkCommand, LinkView> codec = new SubjectCodec<>(LinkState.SUBJECT);
+        codec.setSecret(); // Only administrators may see links.
+        codec.writeWith(LinkCodec::writeParts);
+        codec.readWith(ENTRY, (view, in) -> view.with(in.read(LinkCodec::entry)));
+        codec.readWith(PASSWORD, (view, in) -> addPassword(view, in.text(), in.text()));
+        codec.readWith(
+                SYNCED, (view, in) -> addSynced(view, in.text(), in.read(LinkCodec::synced)));
+
+        Variants<LinkCommand> all = codec.commands();
+        all.add(110, Save.class, LinkCodec::save);
+        all.add(111, Remove.class, io -> new Remove(io.text(Remove::name)));
+        all.add(112, TakeOver.class, LinkCodec::takeOver);
+        all.add(113, RecordSynced.class, LinkCodec::recordSynced);
+        return codec;
     }
 
-    @Override
-    public boolean hasType(int type) {
-        return type >= SAVE && type <= RECORD_SYNCED;
-    }
-
-    @Override
-    public void write(ByteWriter out, LinkCommand command) {
-        switch (command) {
-            case Save save -> {
-                out.int8(SAVE);
-                link(out, save.link());
-                out.text(save.link().connection().password());
-                out.flag(save.isNew());
-            }
-            case Remove remove -> {
-                out.int8(REMOVE);
-                out.text(remove.name());
-            }
-            case TakeOver takeOver -> {
-                out.int8(TAKE_OVER);
-                out.text(takeOver.name());
-                out.int64(takeOver.term());
-            }
-            case RecordSynced synced -> {
-                out.int8(RECORD_SYNCED);
-                out.text(synced.name());
-                out.each(synced.addresses(), ByteWriter::text);
-                out.int64(synced.revision());
-                out.each(synced.configs(), LinkCodec::synced);
-            }
-        }
-    }
-
-    @Override
-    public LinkCommand read(int type, ByteReader in) {
-        return switch (type) {
-            case SAVE -> new Save(link(in).withPassword(in.text()), in.flag());
-            case REMOVE -> new Remove(in.text());
-            case TAKE_OVER -> new TakeOver(in.text(), in.int64());
-            case RECORD_SYNCED ->
-                    new RecordSynced(
-                            in.text(),
-                            in.each(ByteReader::text),
-                            in.int64(),
-                            in.each(LinkCodec::synced));
-            default -> throw in.broken("a command of the unknown type " + type);
-        };
-    }
-
-    @Override
-    public boolean hasKind(int kind) {
-        return kind >= ENTRY && kind <= SYNCED;
-    }
-
-    @Override
-    public void writeParts(LinkView view, Parts parts) {
+    /** Writes the entry of each link, followed by the parts that begin with the link's name. */
+    private static void writeParts(LinkView view, Parts parts) {
         for (Entry entry : view.entries().values()) {
             parts.add(ENTRY, LinkCodec::entry, entry);
             String name = entry.link().name();
-            addPart(parts, PASSWORD, name, ByteWriter::text, entry.link().connection().password());
-            entry.synced()
-                    .values()
-                    .forEach(one -> addPart(parts, SYNCED, name, LinkCodec::synced, one));
+            String password = entry.link().connection().password();
+            parts.add(PASSWORD, Format.entry(Format.TEXT, Format.TEXT), Map.entry(name, password));
+            for (Synced one : entry.synced().values()) {
+                parts.add(
+                        SYNCED, Format.entry(Format.TEXT, LinkCodec::synced), Map.entry(name, one));
+            }
         }
     }
 
-    /** Adds a part that begins with the name of its link. */
-    private static <T> void addPart(
-            Parts parts, int kind, String name, BiConsumer<ByteWriter, T> fields, T value) {
-        parts.add(
-                kind,
-                (out, same) -> {
-                    out.text(name);
-                    fields.accept(out, same);
-                },
-                value);
+    private static LinkView addPassword(LinkView view, String name, String password) {
+        return change(view, name, old -> old.with(old.link().withPassword(password)));
     }
 
-    @Override
-    public LinkView readPart(LinkView view, int kind, ByteReader in) {
-        if (kind == ENTRY) {
-            return view.with(new Entry(link(in), in.int64()).withRevision(in.int64()));
-        }
-        Optional<Entry> entry = view.entries().get(in.text());
-        UnaryOperator<Entry> change;
-        if (kind == PASSWORD) {
-            String password = in.text();
-            change = old -> old.with(old.link().withPassword(password));
-        } else {
-            LinkView.Synced synced = synced(in);
-            change = old -> old.with(synced);
-        }
+    private static LinkView addSynced(LinkView view, String name, Synced synced) {
+        return change(view, name, old -> old.with(synced));
+    }
+
+    private static LinkView change(LinkView view, String name, UnaryOperator<Entry> change) {
         // The link is missing if the caller reads a single part, for example to count the parts.
-        return entry.map(change).map(view::with).orElse(view);
+        return view.entries().get(name).map(change).map(view::with).orElse(view);
     }
 
-    /** Returns true, because only administrators may see links. */
-    @Override
-    public boolean isSecret() {
-        return true;
+    private static Save save(Fields<Save> io) {
+        Link link = io.field(Save::link, LinkCodec::link);
+        String password = io.text(save -> save.link().connection().password());
+        return new Save(link.withPassword(password), io.flag(Save::isNew));
     }
 
-    private static void entry(ByteWriter out, Entry entry) {
-        link(out, entry.link());
-        out.int64(entry.takeOverTerm());
-        out.int64(entry.revision());
+    private static Entry entry(Fields<Entry> io) {
+        return new Entry(io.field(Entry::link, LinkCodec::link), io.int64(Entry::takeOverTerm))
+                .withRevision(io.int64(Entry::revision));
     }
 
-    /** Writes a link without its password. */
-    private static void link(ByteWriter out, Link link) {
-        out.text(link.name());
-        out.text(link.id());
-        out.text(link.site());
-        Link.Connection connection = link.connection();
-        out.each(connection.addresses(), ByteWriter::text);
-        out.text(connection.user());
-        out.text(connection.trust());
-        out.text(connection.protocol().name());
-        out.int32(connection.grpcOffset());
-        out.flag(connection.grpcTls());
-        out.each(link.scope().namespaces(), (to, namespace) -> to.text(namespace.id()));
-        out.each(link.scope().services(), ByteWriter::text);
-        out.text(link.instances().direction().name());
-        out.flag(link.instances().isFallback());
-        out.int32(link.instances().graceSeconds());
-        out.text(link.configs().direction().name());
-        out.text(link.configs().localUser());
-        out.flag(link.configs().sendsSecrets());
+    private static TakeOver takeOver(Fields<TakeOver> io) {
+        return new TakeOver(io.text(TakeOver::name), io.int64(TakeOver::term));
     }
 
-    private static Link link(ByteReader in) {
+    private static RecordSynced recordSynced(Fields<RecordSynced> io) {
+        return new RecordSynced(
+                io.text(RecordSynced::name),
+                io.list(RecordSynced::addresses, Format.TEXT),
+                io.int64(RecordSynced::revision),
+                io.list(RecordSynced::configs, LinkCodec::synced));
+    }
+
+    private static Link link(Fields<Link> io) {
         return new Link(
-                in.text(),
-                in.text(),
-                in.text(),
-                new Link.Connection(
-                        in.each(ByteReader::text),
-                        in.text(),
-                        "",
-                        in.text(),
-                        in.constant(Link.Protocol.class),
-                        in.int32(),
-                        in.flag()),
-                new Link.Scope(in.each(ConfigCommandCodec::namespace), in.each(ByteReader::text)),
-                new Link.Instances(in.constant(Link.Direction.class), in.flag(), in.int32()),
-                new Link.Configs(in.constant(Link.Direction.class), in.text(), in.flag()));
+                io.text(Link::name),
+                io.text(Link::id),
+                io.text(Link::site),
+                io.field(Link::connection, LinkCodec::connection),
+                io.field(Link::scope, LinkCodec::scope),
+                io.field(Link::instances, LinkCodec::instances),
+                io.field(Link::configs, LinkCodec::configs));
     }
 
-    private static void synced(ByteWriter out, LinkView.Synced synced) {
-        ConfigFields.key(out, synced.key());
-        out.text(synced.last());
-        out.text(synced.phase().name());
-        out.text(synced.next());
+    private static Link.Connection connection(Fields<Link.Connection> io) {
+        return new Link.Connection(
+                io.list(Link.Connection::addresses, Format.TEXT),
+                io.text(Link.Connection::user),
+                "", // The password is stored separately.
+                io.text(Link.Connection::trust),
+                io.constant(Link.Connection::protocol, Link.Protocol.class),
+                io.int32(Link.Connection::grpcOffset),
+                io.flag(Link.Connection::grpcTls));
     }
 
-    private static LinkView.Synced synced(ByteReader in) {
-        return new LinkView.Synced(
-                ConfigFields.key(in),
-                in.text(),
-                in.constant(LinkView.Synced.Phase.class),
-                in.text());
+    private static Link.Scope scope(Fields<Link.Scope> io) {
+        return new Link.Scope(
+                io.list(Link.Scope::namespaces, ConfigFields.NAMESPACE),
+                io.list(Link.Scope::services, Format.TEXT));
+    }
+
+    private static Link.Instances instances(Fields<Link.Instances> io) {
+        return new Link.Instances(
+                io.constant(Link.Instances::direction, Link.Direction.class),
+                io.flag(Link.Instances::isFallback),
+                io.int32(Link.Instances::graceSeconds));
+    }
+
+    private static Link.Configs configs(Fields<Link.Configs> io) {
+        return new Link.Configs(
+                io.constant(Link.Configs::direction, Link.Direction.class),
+                io.text(Link.Configs::localUser),
+                io.flag(Link.Configs::sendsSecrets));
+    }
+
+    private static Synced synced(Fields<Synced> io) {
+        return new Synced(
+                io.field(Synced::key, ConfigFields.KEY),
+                io.text(Synced::last),
+                io.constant(Synced::phase, Synced.Phase.class),
+                io.text(Synced::next));
     }
 }

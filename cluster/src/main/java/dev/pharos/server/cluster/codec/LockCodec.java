@@ -1,7 +1,7 @@
 package dev.pharos.server.cluster.codec;
 
-import dev.pharos.core.command.Subject;
 import dev.pharos.core.lock.Claimant;
+import dev.pharos.core.lock.Claimant.Session;
 import dev.pharos.core.lock.Lease;
 import dev.pharos.core.lock.Lock;
 import dev.pharos.core.lock.LockCommand;
@@ -16,144 +16,88 @@ import dev.pharos.core.lock.LockState;
 import dev.pharos.core.lock.LockView;
 
 /** Binary format of locks. */
-final class LockCodec implements SubjectCodec<LockCommand, LockView> {
-    private static final int ACQUIRE = 92;
-    private static final int RENEW = 93;
-    private static final int RELEASE = 94;
-    private static final int CANCEL_WAIT = 95;
-    private static final int DISCONNECT = 96;
-    private static final int EXPIRE = 97;
+final class LockCodec {
+    private LockCodec() {}
 
-    private static final int LAST_NUMBER = 22;
-    private static final int LOCK = 23;
+    static SubjectCodec<LockCommand, LockView> create() {
+        SubjectCodec<LockCommand, LockView> codec = new SubjectCodec<>(LockState.SUBJECT);
+        codec.head(
+                22,
+                (view, io) ->
+                        new LockView(view.locks(), io.int64(LockView::lastNumber), view.waiters()));
+        codec.parts(23, view -> view.locks().values(), LockCodec::lock, LockView::with);
 
-    @Override
-    public Subject<LockCommand, LockView> subject() {
-        return LockState.SUBJECT;
+        Variants<LockCommand> all = codec.commands();
+        all.add(92, Acquire.class, LockCodec::acquire);
+        all.add(93, Renew.class, LockCodec::renew);
+        all.add(94, Release.class, LockCodec::release);
+        all.add(95, CancelWait.class, LockCodec::cancelWait);
+        all.add(96, Disconnect.class, io -> new Disconnect(io.int64(Disconnect::connection)));
+        all.add(97, Expire.class, LockCodec::expire);
+        return codec;
     }
 
-    @Override
-    public boolean hasType(int type) {
-        return type >= ACQUIRE && type <= EXPIRE;
+    private static Acquire acquire(Fields<Acquire> io) {
+        return new Acquire(
+                io.field(Acquire::name, LockCodec::name),
+                io.field(Acquire::claimant, LockCodec::claimant),
+                io.int64(Acquire::millis),
+                io.flag(Acquire::waits));
     }
 
-    @Override
-    public void write(ByteWriter out, LockCommand command) {
-        switch (command) {
-            case Acquire acquire -> {
-                request(out, ACQUIRE, acquire.name(), acquire.claimant());
-                out.int64(acquire.millis());
-                out.flag(acquire.waits());
-            }
-            case Renew renew -> {
-                request(out, RENEW, renew.name(), renew.claimant());
-                out.int64(renew.millis());
-                out.flag(renew.isSettled());
-            }
-            case Release release -> request(out, RELEASE, release.name(), release.claimant());
-            case CancelWait cancel -> request(out, CANCEL_WAIT, cancel.name(), cancel.claimant());
-            case Disconnect disconnect -> {
-                out.int8(DISCONNECT);
-                out.int64(disconnect.connection());
-            }
-            case Expire expire -> {
-                out.int8(EXPIRE);
-                name(out, expire.name());
-                out.int64(expire.number());
-            }
-        }
+    private static Renew renew(Fields<Renew> io) {
+        return new Renew(
+                io.field(Renew::name, LockCodec::name),
+                io.field(Renew::claimant, LockCodec::claimant),
+                io.int64(Renew::millis),
+                io.flag(Renew::isSettled));
     }
 
-    @Override
-    public LockCommand read(int type, ByteReader in) {
-        return switch (type) {
-            case ACQUIRE -> new Acquire(name(in), claimant(in), in.int64(), in.flag());
-            case RENEW -> new Renew(name(in), claimant(in), in.int64(), in.flag());
-            case RELEASE -> new Release(name(in), claimant(in));
-            case CANCEL_WAIT -> new CancelWait(name(in), claimant(in));
-            case DISCONNECT -> new Disconnect(in.int64());
-            case EXPIRE -> new Expire(name(in), in.int64());
-            default -> throw in.broken("a command of the unknown type " + type);
-        };
+    private static Release release(Fields<Release> io) {
+        return new Release(
+                io.field(Release::name, LockCodec::name),
+                io.field(Release::claimant, LockCodec::claimant));
     }
 
-    @Override
-    public boolean hasKind(int kind) {
-        return kind == LAST_NUMBER || kind == LOCK;
+    private static CancelWait cancelWait(Fields<CancelWait> io) {
+        return new CancelWait(
+                io.field(CancelWait::name, LockCodec::name),
+                io.field(CancelWait::claimant, LockCodec::claimant));
     }
 
-    @Override
-    public void writeParts(LockView view, Parts parts) {
-        parts.add(LAST_NUMBER, ByteWriter::int64, view.lastNumber());
-        view.locks().values().forEach(one -> parts.add(LOCK, LockCodec::lock, one));
+    private static Expire expire(Fields<Expire> io) {
+        return new Expire(io.field(Expire::name, LockCodec::name), io.int64(Expire::number));
     }
 
-    @Override
-    public LockView readPart(LockView view, int kind, ByteReader in) {
-        return switch (kind) {
-            case LAST_NUMBER -> new LockView(view.locks(), in.int64(), view.waiters());
-            case LOCK -> view.with(lock(in));
-            default -> throw in.broken("a part of the unknown kind " + kind);
-        };
-    }
-
-    @Override
-    public boolean isSecret() {
-        return false;
-    }
-
-    private static void request(ByteWriter out, int type, LockName name, Claimant claimant) {
-        out.int8(type);
-        name(out, name);
-        claimant(out, claimant);
-    }
-
-    private static void lock(ByteWriter out, Lock lock) {
-        name(out, lock.name());
-        out.int64(lock.number());
-        out.optional(lock.lease(), LockCodec::lease);
-        out.each(lock.waiters(), LockCodec::claimant);
-    }
-
-    private static Lock lock(ByteReader in) {
+    private static Lock lock(Fields<Lock> io) {
         return new Lock(
-                name(in), in.int64(), in.optional(LockCodec::lease), in.each(LockCodec::claimant));
+                io.field(Lock::name, LockCodec::name),
+                io.int64(Lock::number),
+                io.optional(Lock::lease, LockCodec::lease),
+                io.list(Lock::waiters, LockCodec::claimant));
     }
 
-    private static void lease(ByteWriter out, Lease lease) {
-        claimant(out, lease.holder());
-        out.int64(lease.millis());
-        out.int64(lease.acquired());
-        out.int32(lease.count());
-        out.text(lease.certainty().name());
-    }
-
-    private static Lease lease(ByteReader in) {
+    private static Lease lease(Fields<Lease> io) {
         return new Lease(
-                claimant(in),
-                in.int64(),
-                in.int64(),
-                in.int32(),
-                in.constant(Lease.Certainty.class));
+                io.field(Lease::holder, LockCodec::claimant),
+                io.int64(Lease::millis),
+                io.int64(Lease::acquired),
+                io.int32(Lease::count),
+                io.constant(Lease::certainty, Lease.Certainty.class));
     }
 
-    private static void name(ByteWriter out, LockName name) {
-        out.text(name.type().name());
-        out.text(name.key());
+    private static LockName name(Fields<LockName> io) {
+        return new LockName(
+                io.constant(LockName::type, LockName.Type.class), io.text(LockName::key));
     }
 
-    private static LockName name(ByteReader in) {
-        return new LockName(in.constant(LockName.Type.class), in.text());
+    private static Claimant claimant(Fields<Claimant> io) {
+        return new Claimant(
+                io.text(Claimant::owner), io.field(Claimant::session, LockCodec::session));
     }
 
-    private static void claimant(ByteWriter out, Claimant claimant) {
-        out.text(claimant.owner());
-        out.int64(claimant.session().connection());
-        out.int64(claimant.session().epoch());
-        out.int64(claimant.session().since());
-    }
-
-    private static Claimant claimant(ByteReader in) {
-        return new Claimant(in.text(), new Claimant.Session(in.int64(), in.int64(), in.int64()));
+    private static Session session(Fields<Session> io) {
+        return new Session(
+                io.int64(Session::connection), io.int64(Session::epoch), io.int64(Session::since));
     }
 }

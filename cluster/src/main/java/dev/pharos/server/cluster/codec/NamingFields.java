@@ -8,6 +8,16 @@ import dev.pharos.server.spi.NodeAddress;
 
 /** Binary format of service names, instances, and the ids and addresses of nodes. */
 public final class NamingFields {
+    public static final Format<ServiceName> SERVICE =
+            Format.of(NamingFields::name, NamingFields::name);
+    public static final Format<Instance.Address> ADDRESS =
+            Format.of(NamingFields::address, NamingFields::address);
+    static final Format<Instance> INSTANCE =
+            Format.of(NamingFields::instance, NamingFields::instance);
+    public static final Format<NodeId> NODE = Format.TEXT.convert(NodeId::new, NodeId::value);
+    public static final Format<NodeAddress> NODE_ADDRESS =
+            io -> new NodeAddress(io.text(NodeAddress::host), io.int32(NodeAddress::port));
+
     private NamingFields() {}
 
     public static void name(ByteWriter out, ServiceName name) {
@@ -52,22 +62,5 @@ public final class NamingFields {
 
     public static Instance.Address address(ByteReader in) {
         return new Instance.Address(in.text(), in.int32(), in.word());
-    }
-
-    public static void node(ByteWriter out, NodeId node) {
-        out.text(node.value());
-    }
-
-    public static NodeId node(ByteReader in) {
-        return new NodeId(in.text());
-    }
-
-    public static void nodeAddress(ByteWriter out, NodeAddress address) {
-        out.text(address.host());
-        out.int32(address.port());
-    }
-
-    public static NodeAddress nodeAddress(ByteReader in) {
-        return new NodeAddress(in.text(), in.int32());
     }
 }

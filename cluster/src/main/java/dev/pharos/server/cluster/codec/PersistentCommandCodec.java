@@ -29,133 +29,110 @@ import java.util.NavigableMap;
  * the values that an operator has set for instances.
  */
 final class PersistentCommandCodec {
-    private static final int PERSIST = 33;
-    private static final int UNPERSIST = 34;
-    private static final int CREATE_SERVICE = 35;
-    private static final int UPDATE_SERVICE = 36;
-    private static final int REMOVE_SERVICE = 37;
-    private static final int UPDATE_CLUSTER = 38;
-    private static final int OVERRIDE_INSTANCES = 39;
-    private static final int ADJUST_OVERRIDE = 40;
-    private static final int MERGE_METADATA = 41;
-    private static final int DROP_METADATA = 42;
-    private static final int MARK_HEALTH = 43;
-    private static final int REMOVE_OVERRIDES = 44;
-    private static final int CHANGE_SETTING = 45;
+    private static final Format<NavigableMap<String, String>> TEXTS =
+            Format.of(ByteWriter::texts, ByteReader::texts);
+    static final Format<NavigableMap<Instance.Address, InstanceOverride>> OVERRIDES =
+            Format.map(NamingFields.ADDRESS, PersistentCommandCodec::override);
+    static final Format<NamingSetting> SETTING =
+            Format.of((out, one) -> out.text(one.wireName()), PersistentCommandCodec::setting);
+    static final Variants<PersistentCommand> COMMANDS = commands();
 
     private PersistentCommandCodec() {}
 
-    static boolean knows(int type) {
-        return type >= PERSIST && type <= CHANGE_SETTING;
+    private static Variants<PersistentCommand> commands() {
+        Variants<PersistentCommand> all = new Variants<>("a service command of the unknown type");
+        all.add(33, Persist.class, PersistentCommandCodec::persist);
+        all.add(34, Unpersist.class, PersistentCommandCodec::unpersist);
+        all.add(35, CreateService.class, PersistentCommandCodec::createService);
+        all.add(36, UpdateService.class, PersistentCommandCodec::updateService);
+        all.add(37, RemoveService.class, io -> new RemoveService(service(io)));
+        all.add(38, UpdateCluster.class, PersistentCommandCodec::updateCluster);
+        all.add(39, OverrideInstances.class, PersistentCommandCodec::overrideInstances);
+        all.add(40, AdjustOverride.class, PersistentCommandCodec::adjustOverride);
+        all.add(41, MergeMetadata.class, PersistentCommandCodec::mergeMetadata);
+        all.add(42, DropMetadata.class, PersistentCommandCodec::dropMetadata);
+        all.add(43, MarkHealth.class, PersistentCommandCodec::markHealth);
+        all.add(44, RemoveOverrides.class, PersistentCommandCodec::removeOverrides);
+        all.add(45, ChangeSetting.class, PersistentCommandCodec::changeSetting);
+        return all;
     }
 
-    static void write(ByteWriter out, PersistentCommand command) {
-        out.int8(type(command));
-        switch (command) {
-            case ChangeSetting(NamingSetting setting, String value) -> setting(out, setting, value);
-            case OfService ofService -> {
-                NamingFields.name(out, ofService.service());
-                write(out, ofService);
-            }
-        }
+    private static ServiceName service(Fields<? extends OfService> io) {
+        return io.field(OfService::service, NamingFields.SERVICE);
     }
 
-    private static void write(ByteWriter out, OfService command) {
-        switch (command) {
-            case Persist persist -> NamingFields.instance(out, persist.instance());
-            case Unpersist(_, String ip, int port) -> {
-                out.text(ip);
-                out.int32(port);
-            }
-            case CreateService create -> definition(out, create.definition());
-            case UpdateService update -> definition(out, update.definition());
-            case RemoveService _ -> {}
-            case UpdateCluster update -> cluster(out, update.cluster());
-            case OverrideInstances change -> {
-                out.each(change.targets(), NamingFields::address);
-                override(out, change.override());
-            }
-            case AdjustOverride adjust -> {
-                NamingFields.address(out, adjust.target());
-                out.optional(adjust.enabled(), ByteWriter::flag);
-                out.optional(adjust.weight(), ByteWriter::float64);
-                out.optional(adjust.metadata(), ByteWriter::texts);
-            }
-            case MergeMetadata merge -> {
-                out.each(merge.targets(), NamingFields::address);
-                out.texts(merge.metadata());
-            }
-            case DropMetadata drop -> {
-                out.each(drop.targets(), NamingFields::address);
-                out.each(drop.keys(), ByteWriter::text);
-            }
-            case MarkHealth mark -> {
-                NamingFields.address(out, mark.target());
-                out.flag(mark.healthy());
-            }
-            case RemoveOverrides remove -> overrides(out, remove.expected());
-        }
+    private static Persist persist(Fields<Persist> io) {
+        return new Persist(service(io), io.field(Persist::instance, NamingFields.INSTANCE));
     }
 
-    private static int type(PersistentCommand command) {
-        return switch (command) {
-            case Persist _ -> PERSIST;
-            case Unpersist _ -> UNPERSIST;
-            case CreateService _ -> CREATE_SERVICE;
-            case UpdateService _ -> UPDATE_SERVICE;
-            case RemoveService _ -> REMOVE_SERVICE;
-            case UpdateCluster _ -> UPDATE_CLUSTER;
-            case OverrideInstances _ -> OVERRIDE_INSTANCES;
-            case AdjustOverride _ -> ADJUST_OVERRIDE;
-            case MergeMetadata _ -> MERGE_METADATA;
-            case DropMetadata _ -> DROP_METADATA;
-            case MarkHealth _ -> MARK_HEALTH;
-            case RemoveOverrides _ -> REMOVE_OVERRIDES;
-            case ChangeSetting _ -> CHANGE_SETTING;
-        };
+    private static Unpersist unpersist(Fields<Unpersist> io) {
+        return new Unpersist(service(io), io.text(Unpersist::ip), io.int32(Unpersist::port));
     }
 
-    static PersistentCommand read(int type, ByteReader in) {
-        return type == CHANGE_SETTING
-                ? new ChangeSetting(setting(in), in.text())
-                : readOfService(type, in);
+    private static CreateService createService(Fields<CreateService> io) {
+        return new CreateService(
+                service(io),
+                io.field(CreateService::definition, PersistentCommandCodec::definition));
     }
 
-    private static OfService readOfService(int type, ByteReader in) {
-        ServiceName service = NamingFields.name(in);
-        return switch (type) {
-            case PERSIST -> new Persist(service, NamingFields.instance(in));
-            case UNPERSIST -> new Unpersist(service, in.text(), in.int32());
-            case CREATE_SERVICE -> new CreateService(service, definition(in));
-            case UPDATE_SERVICE -> new UpdateService(service, definition(in));
-            case REMOVE_SERVICE -> new RemoveService(service);
-            case UPDATE_CLUSTER -> new UpdateCluster(service, cluster(in));
-            case OVERRIDE_INSTANCES ->
-                    new OverrideInstances(service, in.each(NamingFields::address), override(in));
-            case ADJUST_OVERRIDE ->
-                    new AdjustOverride(
-                            service,
-                            NamingFields.address(in),
-                            in.optional(ByteReader::flag),
-                            in.optional(ByteReader::float64),
-                            in.optional(ByteReader::texts));
-            case MERGE_METADATA ->
-                    new MergeMetadata(service, in.each(NamingFields::address), in.texts());
-            case DROP_METADATA ->
-                    new DropMetadata(
-                            service, in.each(NamingFields::address), in.each(ByteReader::text));
-            case MARK_HEALTH -> new MarkHealth(service, NamingFields.address(in), in.flag());
-            case REMOVE_OVERRIDES -> new RemoveOverrides(service, overrides(in));
-            default -> throw in.broken("a service command of the unknown type " + type);
-        };
+    private static UpdateService updateService(Fields<UpdateService> io) {
+        return new UpdateService(
+                service(io),
+                io.field(UpdateService::definition, PersistentCommandCodec::definition));
     }
 
-    static void setting(ByteWriter out, NamingSetting setting, String value) {
-        out.text(setting.wireName());
-        out.text(value);
+    private static UpdateCluster updateCluster(Fields<UpdateCluster> io) {
+        return new UpdateCluster(
+                service(io), io.field(UpdateCluster::cluster, PersistentCommandCodec::cluster));
     }
 
-    static NamingSetting setting(ByteReader in) {
+    private static OverrideInstances overrideInstances(Fields<OverrideInstances> io) {
+        return new OverrideInstances(
+                service(io),
+                io.list(OverrideInstances::targets, NamingFields.ADDRESS),
+                io.field(OverrideInstances::override, PersistentCommandCodec::override));
+    }
+
+    private static AdjustOverride adjustOverride(Fields<AdjustOverride> io) {
+        return new AdjustOverride(
+                service(io),
+                io.field(AdjustOverride::target, NamingFields.ADDRESS),
+                io.optional(AdjustOverride::enabled, Format.FLAG),
+                io.optional(AdjustOverride::weight, Format.FLOAT64),
+                io.optional(AdjustOverride::metadata, TEXTS));
+    }
+
+    private static MergeMetadata mergeMetadata(Fields<MergeMetadata> io) {
+        return new MergeMetadata(
+                service(io),
+                io.list(MergeMetadata::targets, NamingFields.ADDRESS),
+                io.field(MergeMetadata::metadata, TEXTS));
+    }
+
+    private static DropMetadata dropMetadata(Fields<DropMetadata> io) {
+        return new DropMetadata(
+                service(io),
+                io.list(DropMetadata::targets, NamingFields.ADDRESS),
+                io.list(DropMetadata::keys, Format.TEXT));
+    }
+
+    private static MarkHealth markHealth(Fields<MarkHealth> io) {
+        return new MarkHealth(
+                service(io),
+                io.field(MarkHealth::target, NamingFields.ADDRESS),
+                io.flag(MarkHealth::healthy));
+    }
+
+    private static RemoveOverrides removeOverrides(Fields<RemoveOverrides> io) {
+        return new RemoveOverrides(service(io), io.field(RemoveOverrides::expected, OVERRIDES));
+    }
+
+    private static ChangeSetting changeSetting(Fields<ChangeSetting> io) {
+        return new ChangeSetting(
+                io.field(ChangeSetting::setting, SETTING), io.text(ChangeSetting::value));
+    }
+
+    private static NamingSetting setting(ByteReader in) {
         String word = in.text();
         return NamingSetting.find(word)
                 .orElseThrow(
@@ -166,61 +143,37 @@ final class PersistentCommandCodec {
                                                 + " (written by a newer release of Pharos)"));
     }
 
-    private static void override(ByteWriter out, InstanceOverride override) {
-        out.optional(override.enabled(), ByteWriter::flag);
-        out.optional(override.weight(), ByteWriter::float64);
-        out.texts(override.metadata());
-    }
-
-    private static InstanceOverride override(ByteReader in) {
+    private static InstanceOverride override(Fields<InstanceOverride> io) {
         return new InstanceOverride(
-                in.optional(ByteReader::flag), in.optional(ByteReader::float64), in.texts());
+                io.optional(InstanceOverride::enabled, Format.FLAG),
+                io.optional(InstanceOverride::weight, Format.FLOAT64),
+                io.field(InstanceOverride::metadata, TEXTS));
     }
 
-    static void overrides(
-            ByteWriter out, NavigableMap<Instance.Address, InstanceOverride> overrides) {
-        out.map(overrides, NamingFields::address, PersistentCommandCodec::override);
+    static ServiceDefinition definition(Fields<ServiceDefinition> io) {
+        // The threshold is stored as a double, which loses no precision. Each cluster name is
+        // stored twice: as the map key, and again in the cluster's fields.
+        return new ServiceDefinition(
+                io.field(
+                        ServiceDefinition::protectThreshold,
+                        Format.FLOAT64.convert(Double::floatValue, Float::doubleValue)),
+                io.field(ServiceDefinition::metadata, TEXTS),
+                new Selector(
+                        io.text(one -> one.selector().type()),
+                        io.text(one -> one.selector().expression())),
+                io.field(
+                        ServiceDefinition::clusters,
+                        Format.map(Format.TEXT, PersistentCommandCodec::cluster)));
     }
 
-    static NavigableMap<Instance.Address, InstanceOverride> overrides(ByteReader in) {
-        return in.map(NamingFields::address, PersistentCommandCodec::override);
-    }
-
-    static void definition(ByteWriter out, ServiceDefinition definition) {
-        out.float64(definition.protectThreshold());
-        out.texts(definition.metadata());
-        out.text(definition.selector().type());
-        out.text(definition.selector().expression());
-        // The format has each cluster name twice: as the map key, and again in the cluster's
-        // fields. Decoding uses the map key.
-        out.map(definition.clusters(), ByteWriter::text, PersistentCommandCodec::cluster);
-    }
-
-    static ServiceDefinition definition(ByteReader in) {
-        // The cast loses no precision, because the value was a float before it was written.
-        float threshold = (float) in.float64();
-        NavigableMap<String, String> metadata = in.texts();
-        Selector selector = new Selector(in.text(), in.text());
-        NavigableMap<String, InstanceCluster> clusters =
-                in.map(ByteReader::text, PersistentCommandCodec::cluster);
-        return new ServiceDefinition(threshold, metadata, selector, clusters);
-    }
-
-    private static void cluster(ByteWriter out, InstanceCluster cluster) {
-        out.text(cluster.name());
-        out.text(cluster.checker().type());
-        out.texts(cluster.checker().properties());
-        out.int32(cluster.checkPort());
-        out.flag(cluster.useInstancePort());
-        out.texts(cluster.metadata());
-    }
-
-    private static InstanceCluster cluster(ByteReader in) {
+    private static InstanceCluster cluster(Fields<InstanceCluster> io) {
         return new InstanceCluster(
-                in.text(),
-                new InstanceCluster.HealthChecker(in.text(), in.texts()),
-                in.int32(),
-                in.flag(),
-                in.texts());
+                io.text(InstanceCluster::name),
+                new InstanceCluster.HealthChecker(
+                        io.text(one -> one.checker().type()),
+                        io.field(one -> one.checker().properties(), TEXTS)),
+                io.int32(InstanceCluster::checkPort),
+                io.flag(InstanceCluster::useInstancePort),
+                io.field(InstanceCluster::metadata, TEXTS));
     }
 }

@@ -1,11 +1,7 @@
 package dev.pharos.server.cluster.codec;
 
-import static dev.pharos.server.cluster.codec.ConfigCommandCodec.namespace;
-import static dev.pharos.server.cluster.codec.StateSnapshotCodec.stamp;
-
-import dev.pharos.core.command.Subject;
+import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.config.SyntaxProblem;
-import dev.pharos.core.model.Namespace;
 import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.core.review.ChangeRequest.Proposal;
 import dev.pharos.core.review.ChangeRequest.Status;
@@ -23,297 +19,201 @@ import dev.pharos.core.review.ReviewCommand.EndPublication;
 import dev.pharos.core.review.ReviewCommand.Protect;
 import dev.pharos.core.review.ReviewCommand.RecordRelease;
 import dev.pharos.core.review.ReviewCommand.Reject;
+import dev.pharos.core.review.ReviewCommand.ReplaceContents;
 import dev.pharos.core.review.ReviewCommand.Revise;
+import dev.pharos.core.review.ReviewCommand.SetSyntaxCheck;
 import dev.pharos.core.review.ReviewCommand.Unprotect;
 import dev.pharos.core.review.ReviewCommand.Withdraw;
 import dev.pharos.core.review.ReviewState;
 import dev.pharos.core.review.ReviewView;
 import dev.pharos.core.review.ReviewView.Publication;
-import java.util.Optional;
 
 /** Binary format of change requests and protected namespaces. */
-final class ReviewCodec implements SubjectCodec<ReviewCommand, ReviewView> {
+final class ReviewCodec {
+    private ReviewCodec() {}
 
-    private static final int CREATE = 75;
-    private static final int REVISE = 76;
-    private static final int COMMENT = 77;
-    private static final int APPROVE = 78;
-    private static final int REJECT = 79;
-    private static final int WITHDRAW = 80;
-    private static final int BEGIN_PUBLICATION = 81;
-    private static final int END_PUBLICATION = 82;
-    private static final int PROTECT = 83;
-    private static final int UNPROTECT = 84;
-    private static final int CREATE_AND_PUBLISH = 85;
-    private static final int RECORD_RELEASE = 86;
-    private static final int REPLACE_CONTENTS = 108;
-    private static final int SET_SYNTAX_CHECK = 109;
+    static SubjectCodec<ReviewCommand, ReviewView> create() {
+        SubjectCodec<ReviewCommand, ReviewView> codec = new SubjectCodec<>(ReviewState.SUBJECT);
+        codec.head(15, ReviewCodec::counters);
+        codec.parts(16, view -> view.requests().values(), ReviewCodec::request, ReviewView::with);
+        codec.parts(
+                17, view -> view.protections().values(), ReviewCodec::protection, ReviewView::with);
+        codec.parts(
+                26,
+                view -> view.syntaxChecked().values(),
+                ConfigFields.NAMESPACE,
+                (view, one) -> view.withSyntaxCheck(one, true));
 
-    private static final int COUNTERS = 15;
-    private static final int REQUEST = 16;
-    private static final int PROTECTION = 17;
-    private static final int SYNTAX_CHECK = 26;
-
-    @Override
-    public Subject<ReviewCommand, ReviewView> subject() {
-        return ReviewState.SUBJECT;
+        Variants<ReviewCommand> all = codec.commands();
+        all.add(75, Create.class, ReviewCodec::createRequest);
+        all.add(76, Revise.class, ReviewCodec::revise);
+        all.add(77, Comment.class, ReviewCodec::comment);
+        all.add(78, Approve.class, ReviewCodec::approve);
+        all.add(79, Reject.class, ReviewCodec::reject);
+        all.add(80, Withdraw.class, io -> new Withdraw(io.int64(Withdraw::id), by(io)));
+        all.add(81, BeginPublication.class, ReviewCodec::beginPublication);
+        all.add(82, EndPublication.class, ReviewCodec::endPublication);
+        all.add(83, Protect.class, ReviewCodec::protect);
+        all.add(84, Unprotect.class, ReviewCodec::unprotect);
+        all.add(85, CreateAndPublish.class, ReviewCodec::createAndPublish);
+        all.add(86, RecordRelease.class, ReviewCodec::recordRelease);
+        all.add(108, ReplaceContents.class, ReviewCodec::replaceContents);
+        all.add(109, SetSyntaxCheck.class, ReviewCodec::setSyntaxCheck);
+        return codec;
     }
 
-    @Override
-    public boolean hasType(int type) {
-        return (type >= CREATE && type <= RECORD_RELEASE)
-                || type == REPLACE_CONTENTS
-                || type == SET_SYNTAX_CHECK;
+    private static AuditStamp by(Fields<? extends ReviewCommand> io) {
+        return io.field(ReviewCommand::by, ConfigFields.STAMP);
     }
 
-    @Override
-    public void write(ByteWriter out, ReviewCommand command) {
-        switch (command) {
-            case Create create -> {
-                out.int8(CREATE);
-                create(out, create);
-            }
-            case CreateAndPublish(Create create, boolean isExempt) -> {
-                out.int8(CREATE_AND_PUBLISH);
-                out.flag(isExempt);
-                create(out, create);
-            }
-            case Revise(long id, int revision, Proposal proposal, _) -> {
-                head(out, REVISE, id);
-                out.int32(revision);
-                proposal(out, proposal);
-            }
-            case Comment(long id, String text, String place, _) -> {
-                head(out, COMMENT, id);
-                out.text(text);
-                out.text(place);
-            }
-            case Approve(long id, int revision, String reason, _) -> {
-                head(out, APPROVE, id);
-                out.int32(revision);
-                out.text(reason);
-            }
-            case Reject(long id, String reason, _) -> {
-                head(out, REJECT, id);
-                out.text(reason);
-            }
-            case RecordRelease(long id, int revision, String rule, _) -> {
-                head(out, RECORD_RELEASE, id);
-                out.int32(revision);
-                out.text(rule);
-            }
-            case Withdraw(long id, _) -> head(out, WITHDRAW, id);
-            case BeginPublication(long id, int revision, boolean isExempt, _) -> {
-                head(out, BEGIN_PUBLICATION, id);
-                out.int32(revision);
-                out.flag(isExempt);
-            }
-            case EndPublication(long number, Optional<String> failure, _) -> {
-                head(out, END_PUBLICATION, number);
-                out.optional(failure, ByteWriter::text);
-            }
-            case ReviewCommand.ReplaceContents replace -> {
-                out.int8(REPLACE_CONTENTS);
-                ConfigCommandCodec.replacements(out, replace.replacements());
-            }
-            case Protect(Protection protection, _) -> {
-                out.int8(PROTECT);
-                protection(out, protection);
-            }
-            case ReviewCommand.SetSyntaxCheck(Namespace namespace, boolean isOn, _) -> {
-                out.int8(SET_SYNTAX_CHECK);
-                out.text(namespace.id());
-                out.flag(isOn);
-            }
-            case Unprotect(Namespace namespace, _) -> {
-                out.int8(UNPROTECT);
-                out.text(namespace.id());
-            }
-        }
-        stamp(out, command.by());
+    private static ReviewView counters(ReviewView view, Fields<ReviewView> io) {
+        long request = io.int64(one -> one.counters().request());
+        long publication = io.int64(one -> one.counters().publication());
+        return view.with(
+                new ReviewView.Counters(request, publication),
+                io.optional(ReviewView::publication, ReviewCodec::publication));
     }
 
-    private static void head(ByteWriter out, int type, long number) {
-        out.int8(type);
-        out.int64(number);
+    private static CreateAndPublish createAndPublish(Fields<CreateAndPublish> io) {
+        boolean isExempt = io.flag(CreateAndPublish::isExempt);
+        return new CreateAndPublish(
+                io.field(CreateAndPublish::create, ReviewCodec::createRequest), isExempt);
     }
 
-    @Override
-    public ReviewCommand read(int type, ByteReader in) {
-        return switch (type) {
-            case CREATE -> create(in);
-            case CREATE_AND_PUBLISH -> {
-                boolean isExempt = in.flag();
-                yield new CreateAndPublish(create(in), isExempt);
-            }
-            case REVISE -> new Revise(in.int64(), in.int32(), proposal(in), stamp(in));
-            case COMMENT -> new Comment(in.int64(), in.text(), in.text(), stamp(in));
-            case APPROVE -> new Approve(in.int64(), in.int32(), in.text(), stamp(in));
-            case REJECT -> new Reject(in.int64(), in.text(), stamp(in));
-            case RECORD_RELEASE -> new RecordRelease(in.int64(), in.int32(), in.text(), stamp(in));
-            case WITHDRAW -> new Withdraw(in.int64(), stamp(in));
-            case BEGIN_PUBLICATION ->
-                    new BeginPublication(in.int64(), in.int32(), in.flag(), stamp(in));
-            case END_PUBLICATION ->
-                    new EndPublication(in.int64(), in.optional(ByteReader::text), stamp(in));
-            case REPLACE_CONTENTS ->
-                    new ReviewCommand.ReplaceContents(
-                            ConfigCommandCodec.replacements(in), stamp(in));
-            case PROTECT -> new Protect(protection(in), stamp(in));
-            case SET_SYNTAX_CHECK ->
-                    new ReviewCommand.SetSyntaxCheck(namespace(in), in.flag(), stamp(in));
-            case UNPROTECT -> new Unprotect(namespace(in), stamp(in));
-            default -> throw in.broken("a command of the unknown type " + type);
-        };
+    private static Create createRequest(Fields<Create> io) {
+        return new Create(
+                io.field(Create::namespace, ConfigFields.NAMESPACE),
+                io.field(Create::proposal, ReviewCodec::proposal),
+                io.int64(Create::reverts),
+                by(io));
     }
 
-    @Override
-    public boolean hasKind(int kind) {
-        return (kind >= COUNTERS && kind <= PROTECTION) || kind == SYNTAX_CHECK;
+    private static Revise revise(Fields<Revise> io) {
+        return new Revise(
+                io.int64(Revise::id),
+                io.int32(Revise::revision),
+                io.field(Revise::proposal, ReviewCodec::proposal),
+                by(io));
     }
 
-    @Override
-    public void writeParts(ReviewView view, Parts parts) {
-        parts.add(COUNTERS, ReviewCodec::counters, view);
-        view.requests().values().forEach(one -> parts.add(REQUEST, ReviewCodec::request, one));
-        view.protections()
-                .values()
-                .forEach(one -> parts.add(PROTECTION, ReviewCodec::protection, one));
-        view.syntaxChecked()
-                .values()
-                .forEach(one -> parts.add(SYNTAX_CHECK, ByteWriter::text, one.id()));
+    private static Comment comment(Fields<Comment> io) {
+        return new Comment(
+                io.int64(Comment::id), io.text(Comment::text), io.text(Comment::place), by(io));
     }
 
-    @Override
-    public ReviewView readPart(ReviewView view, int kind, ByteReader in) {
-        return switch (kind) {
-            case COUNTERS ->
-                    view.with(
-                            new ReviewView.Counters(in.int64(), in.int64()),
-                            in.optional(ReviewCodec::publication));
-            case REQUEST -> view.with(request(in));
-            case SYNTAX_CHECK -> view.withSyntaxCheck(namespace(in), true);
-            case PROTECTION -> view.with(protection(in));
-            default -> throw in.broken("a part of the unknown kind " + kind);
-        };
+    private static Approve approve(Fields<Approve> io) {
+        return new Approve(
+                io.int64(Approve::id),
+                io.int32(Approve::revision),
+                io.text(Approve::reason),
+                by(io));
     }
 
-    @Override
-    public boolean isSecret() {
-        return false;
+    private static Reject reject(Fields<Reject> io) {
+        return new Reject(io.int64(Reject::id), io.text(Reject::reason), by(io));
     }
 
-    private static void create(ByteWriter out, Create create) {
-        out.text(create.namespace().id());
-        proposal(out, create.proposal());
-        out.int64(create.reverts());
+    private static RecordRelease recordRelease(Fields<RecordRelease> io) {
+        return new RecordRelease(
+                io.int64(RecordRelease::id),
+                io.int32(RecordRelease::revision),
+                io.text(RecordRelease::rule),
+                by(io));
     }
 
-    private static Create create(ByteReader in) {
-        return new Create(namespace(in), proposal(in), in.int64(), stamp(in));
+    private static BeginPublication beginPublication(Fields<BeginPublication> io) {
+        return new BeginPublication(
+                io.int64(BeginPublication::id),
+                io.int32(BeginPublication::revision),
+                io.flag(BeginPublication::isExempt),
+                by(io));
     }
 
-    private static void counters(ByteWriter out, ReviewView view) {
-        out.int64(view.counters().request());
-        out.int64(view.counters().publication());
-        out.optional(view.publication(), ReviewCodec::publication);
+    private static EndPublication endPublication(Fields<EndPublication> io) {
+        return new EndPublication(
+                io.int64(EndPublication::number),
+                io.optional(EndPublication::failure, Format.TEXT),
+                by(io));
     }
 
-    private static void publication(ByteWriter out, Publication publication) {
-        out.int64(publication.number());
-        out.int64(publication.request());
-        out.text(publication.before().name());
-        stamp(out, publication.by());
+    private static ReplaceContents replaceContents(Fields<ReplaceContents> io) {
+        return new ReplaceContents(
+                io.field(ReplaceContents::replacements, ConfigCommandCodec.REPLACEMENTS), by(io));
     }
 
-    private static Publication publication(ByteReader in) {
-        return new Publication(in.int64(), in.int64(), in.constant(Status.class), stamp(in));
+    private static Protect protect(Fields<Protect> io) {
+        return new Protect(io.field(Protect::protection, ReviewCodec::protection), by(io));
     }
 
-    private static void request(ByteWriter out, ChangeRequest request) {
-        out.int64(request.id());
-        out.text(request.namespace().id());
-        out.text(request.status().name());
-        out.int32(request.revision());
-        proposal(out, request.proposal());
-        out.int64(request.reverts());
-        out.each(request.events(), ReviewCodec::event);
+    private static Unprotect unprotect(Fields<Unprotect> io) {
+        return new Unprotect(io.field(Unprotect::namespace, ConfigFields.NAMESPACE), by(io));
     }
 
-    private static ChangeRequest request(ByteReader in) {
+    private static SetSyntaxCheck setSyntaxCheck(Fields<SetSyntaxCheck> io) {
+        return new SetSyntaxCheck(
+                io.field(SetSyntaxCheck::namespace, ConfigFields.NAMESPACE),
+                io.flag(SetSyntaxCheck::isOn),
+                by(io));
+    }
+
+    private static Publication publication(Fields<Publication> io) {
+        return new Publication(
+                io.int64(Publication::number),
+                io.int64(Publication::request),
+                io.constant(Publication::before, Status.class),
+                io.field(Publication::by, ConfigFields.STAMP));
+    }
+
+    private static ChangeRequest request(Fields<ChangeRequest> io) {
         return new ChangeRequest(
-                in.int64(),
-                namespace(in),
-                in.constant(Status.class),
-                in.int32(),
-                proposal(in),
-                in.int64(),
-                in.each(ReviewCodec::event));
+                io.int64(ChangeRequest::id),
+                io.field(ChangeRequest::namespace, ConfigFields.NAMESPACE),
+                io.constant(ChangeRequest::status, Status.class),
+                io.int32(ChangeRequest::revision),
+                io.field(ChangeRequest::proposal, ReviewCodec::proposal),
+                io.int64(ChangeRequest::reverts),
+                io.list(ChangeRequest::events, ReviewCodec::event));
     }
 
-    private static void event(ByteWriter out, RequestEvent event) {
-        out.text(event.kind().name());
-        stamp(out, event.by());
-        out.text(event.text());
-        out.text(event.place());
-    }
-
-    private static RequestEvent event(ByteReader in) {
+    private static RequestEvent event(Fields<RequestEvent> io) {
         return new RequestEvent(
-                in.constant(RequestEvent.Kind.class), stamp(in), in.text(), in.text());
+                io.constant(RequestEvent::kind, RequestEvent.Kind.class),
+                io.field(RequestEvent::by, ConfigFields.STAMP),
+                io.text(RequestEvent::text),
+                io.text(RequestEvent::place));
     }
 
-    private static void proposal(ByteWriter out, Proposal proposal) {
-        out.text(proposal.note());
-        out.each(proposal.changes(), ReviewCodec::change);
+    private static Proposal proposal(Fields<Proposal> io) {
+        return new Proposal(
+                io.text(Proposal::note), io.list(Proposal::changes, ReviewCodec::change));
     }
 
-    private static Proposal proposal(ByteReader in) {
-        return new Proposal(in.text(), in.each(ReviewCodec::change));
-    }
-
-    private static void change(ByteWriter out, ConfigChange change) {
-        ConfigFields.key(out, change.key());
-        out.optional(change.before(), ReviewCodec::version);
-        out.optional(change.after(), ReviewCodec::version);
-        out.optional(change.problem(), ReviewCodec::problem);
-    }
-
-    private static void problem(ByteWriter out, SyntaxProblem problem) {
-        out.text(problem.format());
-        out.int32(problem.line());
-        out.int32(problem.column());
-        out.text(problem.reason());
-    }
-
-    private static SyntaxProblem problem(ByteReader in) {
-        return new SyntaxProblem(in.word(), in.int32(), in.int32(), in.text());
-    }
-
-    private static ConfigChange change(ByteReader in) {
+    private static ConfigChange change(Fields<ConfigChange> io) {
         return new ConfigChange(
-                ConfigFields.key(in),
-                in.optional(ReviewCodec::version),
-                in.optional(ReviewCodec::version),
-                in.optional(ReviewCodec::problem));
+                io.field(ConfigChange::key, ConfigFields.KEY),
+                io.optional(ConfigChange::before, ReviewCodec::version),
+                io.optional(ConfigChange::after, ReviewCodec::version),
+                io.optional(ConfigChange::problem, ReviewCodec::problem));
     }
 
-    private static void version(ByteWriter out, Version version) {
-        ConfigCommandCodec.content(out, version.content());
-        ConfigCommandCodec.metadata(out, version.metadata());
+    private static SyntaxProblem problem(Fields<SyntaxProblem> io) {
+        return new SyntaxProblem(
+                io.word(SyntaxProblem::format),
+                io.int32(SyntaxProblem::line),
+                io.int32(SyntaxProblem::column),
+                io.text(SyntaxProblem::reason));
     }
 
-    private static Version version(ByteReader in) {
-        return new Version(ConfigCommandCodec.content(in), ConfigCommandCodec.metadata(in));
+    private static Version version(Fields<Version> io) {
+        return new Version(
+                io.field(Version::content, ConfigFields.CONTENT),
+                io.field(Version::metadata, ConfigFields.METADATA));
     }
 
-    private static void protection(ByteWriter out, Protection protection) {
-        out.text(protection.namespace().id());
-        out.text(protection.color());
-        out.each(protection.exemptRoles(), ByteWriter::text);
-    }
-
-    private static Protection protection(ByteReader in) {
-        return new Protection(namespace(in), in.word(), in.each(ByteReader::word));
+    private static Protection protection(Fields<Protection> io) {
+        return new Protection(
+                io.field(Protection::namespace, ConfigFields.NAMESPACE),
+                io.word(Protection::color),
+                io.list(Protection::exemptRoles, Format.WORD));
     }
 }

@@ -4,6 +4,7 @@ import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.Capacity;
 import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.ConfigState.Snapshot.Counters;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
@@ -15,6 +16,7 @@ import dev.pharos.core.model.Invariant;
 import dev.pharos.core.naming.NamingSetting;
 import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.core.naming.NamingState;
+import dev.pharos.core.naming.NamingState.Snapshot.DurableService;
 import dev.pharos.server.cluster.codec.SubjectCodec.Parts;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import java.nio.ByteBuffer;
@@ -36,13 +38,20 @@ public final class StateSnapshotCodec {
     private static final int COUNTERS = 1;
     private static final int VIEW = 2;
     // Do not reuse the number 3, which an older format of history rows had.
-    private static final int ROW = 7;
     private static final int NAMESPACE = 4;
     private static final int CAPACITY = 5;
     private static final int SERVICE = 6;
+    private static final int ROW = 7;
     private static final int SETTING = 8;
-    private static final int LEVEL = 13; // AccessCodec uses the kinds 9 to 12.
+    // AccessCodec uses the kinds 9 to 12.
+    private static final int LEVEL = 13;
     private static final int RECEIPT = 14;
+
+    private static final Format<ConfigView> VIEWS =
+            Format.of(StateSnapshotCodec::view, StateSnapshotCodec::view);
+    private static final Format<HistoryRow> ROWS =
+            Format.of(StateSnapshotCodec::row, StateSnapshotCodec::row);
+    private static final Format<GrayRelease> GRAYS = StateSnapshotCodec::gray;
 
     private StateSnapshotCodec() {}
 
@@ -69,27 +78,25 @@ public final class StateSnapshotCodec {
         Parts parts = new Parts(to);
         ConfigState.Snapshot configs = snapshot.configs();
         parts.add(COUNTERS, StateSnapshotCodec::counters, configs.counters());
-        configs.views().forEach(one -> parts.add(VIEW, StateSnapshotCodec::view, one));
-        configs.history().forEach(one -> parts.add(ROW, StateSnapshotCodec::row, one));
-        configs.namespaces()
-                .forEach(one -> parts.add(NAMESPACE, StateSnapshotCodec::namespace, one));
-        for (var one : configs.capacities().entrySet()) {
-            parts.add(CAPACITY, StateSnapshotCodec::capacity, one);
-        }
+        parts.addAll(VIEW, VIEWS, configs.views());
+        parts.addAll(ROW, ROWS, configs.history());
+        parts.addAll(NAMESPACE, StateSnapshotCodec::namespace, configs.namespaces());
+        parts.addAll(
+                CAPACITY,
+                Format.entry(ConfigCommandCodec.SCOPE, StateSnapshotCodec::capacity),
+                configs.capacities().entrySet());
         if (!configs.receipt().equals(PublicationReceipt.NONE)) {
             parts.add(RECEIPT, StateSnapshotCodec::receipt, configs.receipt());
         }
         NamingState.Snapshot naming = snapshot.services();
-        naming.services().forEach(one -> parts.add(SERVICE, StateSnapshotCodec::service, one));
-        for (var one : naming.settings().set().entrySet()) {
-            parts.add(
-                    SETTING,
-                    (out, value) -> PersistentCommandCodec.setting(out, one.getKey(), value),
-                    one.getValue());
-        }
+        parts.addAll(SERVICE, StateSnapshotCodec::service, naming.services());
+        parts.addAll(
+                SETTING,
+                Format.entry(PersistentCommandCodec.SETTING, Format.TEXT),
+                naming.settings().set().entrySet());
         subjects.codecs().forEach(codec -> write(snapshot, codec, parts));
         if (snapshot.level() > FeatureLevel.ACCOUNTS.number()) {
-            parts.add(LEVEL, ByteWriter::int32, snapshot.level());
+            parts.add(LEVEL, Format.INT32, snapshot.level());
         }
     }
 
@@ -102,12 +109,12 @@ public final class StateSnapshotCodec {
     /** Builds a snapshot from its parts. */
     public static final class SnapshotBuilder {
         private final StringPool strings = new StringPool();
-        private ConfigState.Snapshot.Counters counters = new ConfigState.Snapshot.Counters(0, 0, 0);
+        private Counters counters = new Counters(0, 0, 0);
         private final List<ConfigView> views = new ArrayList<>();
         private final List<HistoryRow> history = new ArrayList<>();
         private final List<NamespaceDefinition> namespaces = new ArrayList<>();
         private final TreeMap<Capacity.Scope, Capacity> capacities = new TreeMap<>();
-        private final List<NamingState.Snapshot.DurableService> services = new ArrayList<>();
+        private final List<DurableService> services = new ArrayList<>();
         private final TreeMap<NamingSetting, String> settings = new TreeMap<>();
         private final Subjects subjects;
         private final Map<Subject<?, ?>, Object> subjectViews = new HashMap<>();
@@ -132,17 +139,17 @@ public final class StateSnapshotCodec {
             ByteReader in = new ByteReader(part, strings);
             int kind = in.int8();
             switch (kind) {
-                case COUNTERS ->
-                        counters =
-                                new ConfigState.Snapshot.Counters(
-                                        in.int64(), in.int64(), in.int64());
+                case COUNTERS -> counters = in.read(StateSnapshotCodec::counters);
                 case VIEW -> views.add(view(in));
                 case ROW -> history.add(row(in));
-                case NAMESPACE -> namespaces.add(profile(in));
-                case CAPACITY -> capacities.put(ConfigCommandCodec.scope(in), capacity(in));
-                case SERVICE -> services.add(service(in));
-                case SETTING -> settings.put(PersistentCommandCodec.setting(in), in.text());
-                case RECEIPT -> receipt = new PublicationReceipt(in.int64(), in.flag());
+                case NAMESPACE -> namespaces.add(in.read(StateSnapshotCodec::namespace));
+                case CAPACITY ->
+                        capacities.put(
+                                in.read(ConfigCommandCodec.SCOPE),
+                                in.read(StateSnapshotCodec::capacity));
+                case SERVICE -> services.add(in.read(StateSnapshotCodec::service));
+                case SETTING -> settings.put(in.read(PersistentCommandCodec.SETTING), in.text());
+                case RECEIPT -> receipt = in.read(StateSnapshotCodec::receipt);
                 case LEVEL -> level = in.int32();
                 default -> add(subjects.ofKind(kind, in), kind, in);
             }
@@ -166,66 +173,46 @@ public final class StateSnapshotCodec {
         }
     }
 
-    private static void counters(ByteWriter out, ConfigState.Snapshot.Counters counters) {
-        out.int64(counters.revision());
-        out.int64(counters.id());
-        out.int64(counters.row());
-    }
-
-    private static void receipt(ByteWriter out, PublicationReceipt receipt) {
-        out.int64(receipt.number());
-        out.flag(receipt.isApplied());
-    }
-
     private static void view(ByteWriter out, ConfigView view) {
         ConfigFields.key(out, view.key());
         out.int64(view.revision());
         out.optional(view.formal(), StateSnapshotCodec::formal);
-        out.each(view.grays(), StateSnapshotCodec::gray);
+        out.each(view.grays(), GRAYS::write);
     }
 
     private static ConfigView view(ByteReader in) {
         ConfigKey key = ConfigFields.key(in);
         long revision = in.int64();
         Optional<Configuration> formal = in.optional(one -> formal(key, one));
-        return new ConfigView(key, formal, in.each(StateSnapshotCodec::gray), revision);
+        return new ConfigView(key, formal, in.each(GRAYS::read), revision);
     }
 
     private static Configuration formal(ConfigKey key, ByteReader in) {
         return new Configuration(
                 key,
                 in.int64(),
-                ConfigCommandCodec.content(in),
-                ConfigCommandCodec.metadata(in),
-                stamp(in),
-                stamp(in));
+                ConfigFields.content(in),
+                ConfigFields.metadata(in),
+                ConfigFields.stamp(in),
+                ConfigFields.stamp(in));
     }
 
     private static void formal(ByteWriter out, Configuration formal) {
         out.int64(formal.id());
-        ConfigCommandCodec.content(out, formal.content());
-        ConfigCommandCodec.metadata(out, formal.metadata());
-        stamp(out, formal.created());
-        stamp(out, formal.modified());
+        ConfigFields.content(out, formal.content());
+        ConfigFields.metadata(out, formal.metadata());
+        ConfigFields.stamp(out, formal.created());
+        ConfigFields.stamp(out, formal.modified());
     }
 
-    private static void gray(ByteWriter out, GrayRelease gray) {
-        ConfigCommandCodec.rule(out, gray.rule());
-        out.int64(gray.id());
-        ConfigCommandCodec.content(out, gray.content());
-        out.text(gray.app());
-        stamp(out, gray.created());
-        stamp(out, gray.modified());
-    }
-
-    private static GrayRelease gray(ByteReader in) {
+    private static GrayRelease gray(Fields<GrayRelease> io) {
         return new GrayRelease(
-                ConfigCommandCodec.rule(in),
-                in.int64(),
-                ConfigCommandCodec.content(in),
-                in.word(),
-                stamp(in),
-                stamp(in));
+                io.field(GrayRelease::rule, ConfigFields.RULE),
+                io.int64(GrayRelease::id),
+                io.field(GrayRelease::content, ConfigFields.CONTENT),
+                io.word(GrayRelease::app),
+                io.field(GrayRelease::created, ConfigFields.STAMP),
+                io.field(GrayRelease::modified, ConfigFields.STAMP));
     }
 
     private static void row(ByteWriter out, HistoryRow row) {
@@ -235,10 +222,10 @@ public final class StateSnapshotCodec {
         out.text(row.md5());
         out.text(row.type());
         out.int64(row.size());
-        ConfigCommandCodec.metadata(out, row.metadata());
-        out.optional(row.gray(), ConfigCommandCodec::rule);
-        stamp(out, row.published());
-        stamp(out, row.changed());
+        ConfigFields.metadata(out, row.metadata());
+        out.optional(row.gray(), ConfigFields.RULE::write);
+        ConfigFields.stamp(out, row.published());
+        ConfigFields.stamp(out, row.changed());
     }
 
     private static HistoryRow row(ByteReader in) {
@@ -249,10 +236,10 @@ public final class StateSnapshotCodec {
                 in.text(),
                 in.word(),
                 in.int64(),
-                ConfigCommandCodec.metadata(in),
-                in.optional(ConfigCommandCodec::rule),
-                stamp(in),
-                stamp(in));
+                ConfigFields.metadata(in),
+                in.optional(ConfigFields.RULE::read),
+                ConfigFields.stamp(in),
+                ConfigFields.stamp(in));
     }
 
     private static HistoryRow.Operation operation(ByteReader in) {
@@ -265,54 +252,39 @@ public final class StateSnapshotCodec {
         throw in.broken("a history row with the unknown operation " + letter);
     }
 
-    static void stamp(ByteWriter out, Configuration.AuditStamp auditStamp) {
-        ConfigCommandCodec.author(out, auditStamp.author());
-        out.int64(auditStamp.atMillis());
-    }
-
-    static Configuration.AuditStamp stamp(ByteReader in) {
-        return new Configuration.AuditStamp(ConfigCommandCodec.author(in), in.int64());
-    }
-
-    private static void namespace(ByteWriter out, NamespaceDefinition definition) {
-        ConfigCommandCodec.namespace(
-                out, definition.namespace(), definition.name(), definition.desc());
-        out.int64(definition.createdMillis());
-        out.int64(definition.flaggedMillis());
-    }
-
-    private static NamespaceDefinition profile(ByteReader in) {
+    private static NamespaceDefinition namespace(Fields<NamespaceDefinition> io) {
         return NamespaceDefinition.stored(
-                ConfigCommandCodec.namespace(in), in.text(), in.text(), in.int64(), in.int64());
+                io.field(NamespaceDefinition::namespace, ConfigFields.NAMESPACE),
+                io.text(NamespaceDefinition::name),
+                io.text(NamespaceDefinition::desc),
+                io.int64(NamespaceDefinition::createdMillis),
+                io.int64(NamespaceDefinition::flaggedMillis));
     }
 
-    private static void capacity(ByteWriter out, Map.Entry<Capacity.Scope, Capacity> one) {
-        Capacity capacity = one.getValue();
-        ConfigCommandCodec.scope(out, one.getKey());
-        out.int32(capacity.quota());
-        out.int32(capacity.contentMax());
-        out.int32(capacity.aggregatesMax());
-        out.int32(capacity.aggregateMax());
+    private static Counters counters(Fields<Counters> io) {
+        return new Counters(
+                io.int64(Counters::revision), io.int64(Counters::id), io.int64(Counters::row));
     }
 
-    private static Capacity capacity(ByteReader in) {
-        return new Capacity(in.int32(), in.int32(), in.int32(), in.int32());
+    private static PublicationReceipt receipt(Fields<PublicationReceipt> io) {
+        return new PublicationReceipt(
+                io.int64(PublicationReceipt::number), io.flag(PublicationReceipt::isApplied));
     }
 
-    private static void service(ByteWriter out, NamingState.Snapshot.DurableService service) {
-        NamingFields.name(out, service.name());
-        out.flag(service.created());
-        out.optional(service.definition(), PersistentCommandCodec::definition);
-        out.each(service.persistent(), NamingFields::instance);
-        PersistentCommandCodec.overrides(out, service.overrides());
+    private static Capacity capacity(Fields<Capacity> io) {
+        return new Capacity(
+                io.int32(Capacity::quota),
+                io.int32(Capacity::contentMax),
+                io.int32(Capacity::aggregatesMax),
+                io.int32(Capacity::aggregateMax));
     }
 
-    private static NamingState.Snapshot.DurableService service(ByteReader in) {
-        return new NamingState.Snapshot.DurableService(
-                NamingFields.name(in),
-                in.flag(),
-                in.optional(PersistentCommandCodec::definition),
-                in.each(NamingFields::instance),
-                PersistentCommandCodec.overrides(in));
+    private static DurableService service(Fields<DurableService> io) {
+        return new DurableService(
+                io.field(DurableService::name, NamingFields.SERVICE),
+                io.flag(DurableService::created),
+                io.optional(DurableService::definition, PersistentCommandCodec::definition),
+                io.list(DurableService::persistent, NamingFields.INSTANCE),
+                io.field(DurableService::overrides, PersistentCommandCodec.OVERRIDES));
     }
 }

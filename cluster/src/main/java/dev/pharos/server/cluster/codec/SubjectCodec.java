@@ -2,51 +2,106 @@ package dev.pharos.server.cluster.codec;
 
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Subject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Binary format of one area of the replicated state (a {@link Subject}), such as accounts or locks.
  * It covers the area's commands in the Raft log, and the area's state in snapshots and backups.
+ * Declare all commands and parts before you pass the codec to {@link Subjects}.
  *
  * <p>A command begins with a one-byte type number, and a snapshot part begins with a one-byte kind
  * number. Type numbers and kind numbers must each be unique across all codecs, and must never be
  * reused.
  */
-public interface SubjectCodec<C extends Command<?>, V> {
+public final class SubjectCodec<C extends Command<?>, V> {
+    private final Subject<C, V> subject;
+    private final Variants<C> commands = new Variants<>("a command of the unknown type");
+    private final List<BiConsumer<V, Parts>> partWriters = new ArrayList<>();
+    private final Map<Integer, BiFunction<V, ByteReader, V>> partReaders = new HashMap<>();
+    private boolean isSecret;
+
     /** Encodes the parts of a snapshot and passes them to a consumer. */
-    record Parts(Consumer<byte[]> to) {
-        public <T> void add(int kind, BiConsumer<ByteWriter, T> fields, T value) {
-            to.accept(ByteWriter.encode(kind, out -> fields.accept(out, value)));
+    public record Parts(Consumer<byte[]> to) {
+        public <T> void add(int kind, Format<T> format, T value) {
+            to.accept(ByteWriter.encode(kind, out -> format.write(out, value)));
+        }
+
+        public <T> void addAll(int kind, Format<T> format, Collection<T> values) {
+            values.forEach(one -> add(kind, format, one));
         }
     }
 
-    Subject<C, V> subject();
+    public SubjectCodec(Subject<C, V> subject) {
+        this.subject = subject;
+    }
 
-    boolean hasType(int type);
+    /** Declares that the state has secrets. A backup that is taken without a login omits it. */
+    public void setSecret() {
+        isSecret = true;
+    }
 
-    /** Writes the type of a command, then its fields. */
-    void write(ByteWriter out, C command);
-
-    C read(int type, ByteReader in);
-
-    boolean hasKind(int kind);
-
-    /**
-     * Writes the state in {@code view} as small snapshot parts, for example one part for each user
-     * or lock.
-     */
-    void writeParts(V view, Parts parts);
+    /** Returns the commands by their type numbers. Add each command of the subject to them. */
+    public Variants<C> commands() {
+        return commands;
+    }
 
     /**
-     * Reads one snapshot part, adds its content to the state in {@code view}, and returns the new
-     * state.
+     * Declares one snapshot part for each item of the state, for example for each user. The parts
+     * are written in the order of their declarations.
+     *
+     * @param add returns the state with an item that was read
      */
-    V readPart(V view, int kind, ByteReader in);
+    public <P> void parts(
+            int kind, Function<V, Collection<P>> items, Format<P> format, BiFunction<V, P, V> add) {
+        writeWith((view, parts) -> parts.addAll(kind, format, items.apply(view)));
+        readWith(kind, (view, in) -> add.apply(view, format.read(in)));
+    }
 
     /**
-     * Returns whether this area of the state contains secrets. If so, it is omitted from backups
-     * that are taken without a login.
+     * Declares the snapshot part for the fields that the state has only once, such as counters.
+     *
+     * @param format returns the given state with these fields
      */
-    boolean isSecret();
+    void head(int kind, BiFunction<V, Fields<V>, V> format) {
+        writeWith((view, parts) -> parts.add(kind, io -> format.apply(view, io), view));
+        readWith(kind, (view, in) -> format.apply(view, new Fields.Reading<>(in)));
+    }
+
+    void writeWith(BiConsumer<V, Parts> writer) {
+        partWriters.add(writer);
+    }
+
+    void readWith(int kind, BiFunction<V, ByteReader, V> reader) {
+        partReaders.put(kind, reader);
+    }
+
+    Subject<C, V> subject() {
+        return subject;
+    }
+
+    boolean isSecret() {
+        return isSecret;
+    }
+
+    boolean hasKind(int kind) {
+        return partReaders.containsKey(kind);
+    }
+
+    void writeParts(V view, Parts parts) {
+        partWriters.forEach(writer -> writer.accept(view, parts));
+    }
+
+    /** Reads one snapshot part, and returns the state in {@code view} with its content. */
+    V readPart(V view, int kind, ByteReader in) {
+        return Objects.requireNonNull(partReaders.get(kind)).apply(view, in);
+    }
 }

@@ -16,12 +16,12 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
     public static final Subjects STANDARD =
             new Subjects(
                     List.of(
-                            new AccessCodec(),
-                            new LockCodec(),
-                            new ReviewCodec(),
-                            new EncryptionCodec(),
-                            new WebhookCodec(),
-                            new LinkCodec()));
+                            AccessCodec.create(),
+                            LockCodec.create(),
+                            ReviewCodec.create(),
+                            EncryptionCodec.create(),
+                            WebhookCodec.create(),
+                            LinkCodec.create()));
 
     private static final int NUMBERS = 256;
     private static final String NEWER = " (written by a newer release of Pharos)";
@@ -31,12 +31,12 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
         codecs = List.copyOf(codecs);
         for (int number = 0; number < NUMBERS; number++) {
             int types =
-                    ConfigCommandCodec.knows(number) || PersistentCommandCodec.knows(number)
+                    ConfigCommandCodec.knows(number) || PersistentCommandCodec.COMMANDS.has(number)
                             ? 1
                             : 0;
             int kinds = StateSnapshotCodec.knows(number) ? 1 : 0;
             for (SubjectCodec<?, ?> codec : codecs) {
-                types += codec.hasType(number) ? 1 : 0;
+                types += codec.commands().has(number) ? 1 : 0;
                 kinds += codec.hasKind(number) ? 1 : 0;
             }
             if (types > 1 || kinds > 1) {
@@ -55,13 +55,12 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
      * as accounts.
      */
     public boolean isSecret(ByteBuffer part) {
-        int kind = Byte.toUnsignedInt(part.get(part.position()));
-        return codecs.stream().anyMatch(codec -> codec.hasKind(kind) && codec.isSecret());
+        return codecs.stream().anyMatch(codec -> codec.hasKind(kind(part)) && codec.isSecret());
     }
 
     /** Returns whether a snapshot part contains a user (with roles) or a permission. */
     public static boolean isUserOrPermission(ByteBuffer part) {
-        return AccessCodec.isUserOrPermission(Byte.toUnsignedInt(part.get(part.position())));
+        return kind(part) == AccessCodec.USER || kind(part) == AccessCodec.PERMISSION;
     }
 
     SubjectCodec<?, ?> of(Command<?> command) {
@@ -73,7 +72,7 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
     }
 
     SubjectCodec<?, ?> ofType(int type, ByteReader in) {
-        return find(one -> one.hasType(type))
+        return find(one -> one.commands().has(type))
                 .orElseThrow(() -> in.broken("a command of the unknown type " + type + NEWER));
     }
 
@@ -88,6 +87,10 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
 
     /** Returns whether a snapshot part contains the password of a link. */
     public static boolean isLinkPassword(ByteBuffer part) {
-        return Byte.toUnsignedInt(part.get(part.position())) == LinkCodec.PASSWORD;
+        return kind(part) == LinkCodec.PASSWORD;
+    }
+
+    private static int kind(ByteBuffer part) {
+        return Byte.toUnsignedInt(part.get(part.position()));
     }
 }

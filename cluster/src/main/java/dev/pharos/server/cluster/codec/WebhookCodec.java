@@ -1,7 +1,6 @@
 package dev.pharos.server.cluster.codec;
 
 import dev.pharos.core.command.FeatureLevel;
-import dev.pharos.core.command.Subject;
 import dev.pharos.core.webhook.DeliveryStatus;
 import dev.pharos.core.webhook.HistoryCursor;
 import dev.pharos.core.webhook.Webhook;
@@ -20,207 +19,129 @@ import dev.pharos.core.webhook.WebhookView.Entry;
 import dev.pharos.core.webhook.WebhookView.Queued;
 
 /** Binary format of webhooks and of the queue of events that wait for delivery. */
-final class WebhookCodec implements SubjectCodec<WebhookCommand, WebhookView> {
-    private static final int SAVE = 87;
-    private static final int REMOVE = 88;
-    private static final int ADVANCE = 89;
-    private static final int OBSERVE = 90;
-    private static final int RECORD_ATTEMPT = 91;
+final class WebhookCodec {
+    private WebhookCodec() {}
 
-    /** Has the format of {@link #OBSERVE}, but contains event types that release 0.3.0 lacks. */
-    private static final int OBSERVE_DECISIONS = 117;
+    static SubjectCodec<WebhookCommand, WebhookView> create() {
+        SubjectCodec<WebhookCommand, WebhookView> codec = new SubjectCodec<>(WebhookState.SUBJECT);
+        codec.setSecret(); // Webhook URLs contain access tokens.
+        codec.head(18, WebhookCodec::position);
+        codec.parts(19, view -> view.entries().values(), WebhookCodec::entry, WebhookView::with);
+        codec.parts(20, view -> view.queue().values(), WebhookCodec::queued, WebhookView::with);
+        codec.parts(
+                21, view -> view.conditions().values(), WebhookCodec::condition, WebhookView::with);
 
-    private static final int POSITION = 18;
-    private static final int ENTRY = 19;
-    private static final int QUEUED = 20;
-    private static final int CONDITION = 21;
-
-    @Override
-    public Subject<WebhookCommand, WebhookView> subject() {
-        return WebhookState.SUBJECT;
+        Variants<WebhookCommand> all = codec.commands();
+        all.add(87, Save.class, WebhookCodec::save);
+        all.add(88, Remove.class, io -> new Remove(io.text(Remove::name)));
+        all.add(89, Advance.class, WebhookCodec::advance);
+        all.addIf(117, Observe.class, WebhookCodec::hasDecisions, WebhookCodec::observe);
+        all.add(90, Observe.class, WebhookCodec::observe);
+        all.add(91, RecordAttempt.class, WebhookCodec::recordAttempt);
+        return codec;
     }
 
-    @Override
-    public boolean hasType(int type) {
-        return (type >= SAVE && type <= RECORD_ATTEMPT) || type == OBSERVE_DECISIONS;
+    /** Returns whether the command contains event types that release 0.3.0 lacks. */
+    private static boolean hasDecisions(Observe observe) {
+        return observe.declaration().level().equals(FeatureLevel.DECISION_EVENTS);
     }
 
-    @Override
-    public void write(ByteWriter out, WebhookCommand command) {
-        switch (command) {
-            case Save save -> {
-                out.int8(SAVE);
-                webhook(out, save.webhook());
-                out.flag(save.isNew());
-                cursor(out, save.start());
-            }
-            case Remove remove -> {
-                out.int8(REMOVE);
-                out.text(remove.name());
-            }
-            case Advance advance -> {
-                out.int8(ADVANCE);
-                cursor(out, advance.from());
-                cursor(out, advance.to());
-                out.each(advance.events(), WebhookCodec::event);
-                out.int64(advance.atMillis());
-            }
-            case Observe observe -> {
-                boolean hasDecisions =
-                        observe.declaration().level().equals(FeatureLevel.DECISION_EVENTS);
-                out.int8(hasDecisions ? OBSERVE_DECISIONS : OBSERVE);
-                out.text(observe.observer());
-                out.each(observe.transitions(), WebhookCodec::transition);
-                out.int64(observe.atMillis());
-            }
-            case RecordAttempt attempt -> {
-                out.int8(RECORD_ATTEMPT);
-                out.text(attempt.name());
-                out.int64(attempt.upTo());
-                out.optional(attempt.failure(), ByteWriter::text);
-                out.int64(attempt.atMillis());
-            }
-        }
+    private static WebhookView position(WebhookView view, Fields<WebhookView> io) {
+        return view.with(
+                io.field(WebhookView::cursor, WebhookCodec::cursor),
+                io.int64(WebhookView::lastNumber));
     }
 
-    @Override
-    public WebhookCommand read(int type, ByteReader in) {
-        return switch (type) {
-            case SAVE -> new Save(webhook(in), in.flag(), cursor(in));
-            case REMOVE -> new Remove(in.text());
-            case ADVANCE ->
-                    new Advance(cursor(in), cursor(in), in.each(WebhookCodec::event), in.int64());
-            case OBSERVE, OBSERVE_DECISIONS ->
-                    new Observe(in.text(), in.each(WebhookCodec::transition), in.int64());
-            case RECORD_ATTEMPT ->
-                    new RecordAttempt(
-                            in.text(), in.int64(), in.optional(ByteReader::text), in.int64());
-            default -> throw in.broken("a command of the unknown type " + type);
-        };
+    private static Save save(Fields<Save> io) {
+        return new Save(
+                io.field(Save::webhook, WebhookCodec::webhook),
+                io.flag(Save::isNew),
+                io.field(Save::start, WebhookCodec::cursor));
     }
 
-    @Override
-    public boolean hasKind(int kind) {
-        return kind >= POSITION && kind <= CONDITION;
+    private static Advance advance(Fields<Advance> io) {
+        return new Advance(
+                io.field(Advance::from, WebhookCodec::cursor),
+                io.field(Advance::to, WebhookCodec::cursor),
+                io.list(Advance::events, WebhookCodec::event),
+                io.int64(Advance::atMillis));
     }
 
-    @Override
-    public void writeParts(WebhookView view, Parts parts) {
-        parts.add(POSITION, WebhookCodec::position, view);
-        view.entries().values().forEach(one -> parts.add(ENTRY, WebhookCodec::entry, one));
-        view.queue().values().forEach(one -> parts.add(QUEUED, WebhookCodec::queued, one));
-        view.conditions()
-                .values()
-                .forEach(one -> parts.add(CONDITION, WebhookCodec::condition, one));
+    private static Observe observe(Fields<Observe> io) {
+        return new Observe(
+                io.text(Observe::observer),
+                io.list(Observe::transitions, WebhookCodec::transition),
+                io.int64(Observe::atMillis));
     }
 
-    @Override
-    public WebhookView readPart(WebhookView view, int kind, ByteReader in) {
-        return switch (kind) {
-            case POSITION -> view.with(cursor(in), in.int64());
-            case ENTRY -> view.with(new Entry(webhook(in), status(in)));
-            case QUEUED -> view.with(new Queued(in.int64(), event(in), in.each(ByteReader::word)));
-            case CONDITION -> view.with(new Condition(in.text(), in.each(ByteReader::word)));
-            default -> throw in.broken("a part of the unknown kind " + kind);
-        };
+    private static RecordAttempt recordAttempt(Fields<RecordAttempt> io) {
+        return new RecordAttempt(
+                io.text(RecordAttempt::name),
+                io.int64(RecordAttempt::upTo),
+                io.optional(RecordAttempt::failure, Format.TEXT),
+                io.int64(RecordAttempt::atMillis));
     }
 
-    /** Returns true, because webhook URLs contain access tokens. */
-    @Override
-    public boolean isSecret() {
-        return true;
+    private static Entry entry(Fields<Entry> io) {
+        return new Entry(
+                io.field(Entry::webhook, WebhookCodec::webhook),
+                io.field(Entry::status, WebhookCodec::status));
     }
 
-    private static void position(ByteWriter out, WebhookView view) {
-        cursor(out, view.cursor());
-        out.int64(view.lastNumber());
-    }
-
-    private static void entry(ByteWriter out, Entry entry) {
-        webhook(out, entry.webhook());
-        DeliveryStatus status = entry.status();
-        out.int64(status.successMillis());
-        out.int64(status.failureMillis());
-        out.text(status.failure());
-        out.int32(status.failures());
-        out.int64(status.dropped());
-        out.int64(status.droppedMillis());
-    }
-
-    private static DeliveryStatus status(ByteReader in) {
+    private static DeliveryStatus status(Fields<DeliveryStatus> io) {
         return new DeliveryStatus(
-                in.int64(), in.int64(), in.text(), in.int32(), in.int64(), in.int64());
+                io.int64(DeliveryStatus::successMillis),
+                io.int64(DeliveryStatus::failureMillis),
+                io.text(DeliveryStatus::failure),
+                io.int32(DeliveryStatus::failures),
+                io.int64(DeliveryStatus::dropped),
+                io.int64(DeliveryStatus::droppedMillis));
     }
 
-    private static void queued(ByteWriter out, Queued queued) {
-        out.int64(queued.number());
-        event(out, queued.event());
-        out.each(queued.recipients(), ByteWriter::text);
+    private static Queued queued(Fields<Queued> io) {
+        return new Queued(
+                io.int64(Queued::number),
+                io.field(Queued::event, WebhookCodec::event),
+                io.list(Queued::recipients, Format.WORD));
     }
 
-    private static void condition(ByteWriter out, Condition condition) {
-        out.text(condition.topic());
-        out.each(condition.observers(), ByteWriter::text);
+    private static Condition condition(Fields<Condition> io) {
+        return new Condition(io.text(Condition::topic), io.list(Condition::observers, Format.WORD));
     }
 
-    private static void webhook(ByteWriter out, Webhook webhook) {
-        out.text(webhook.name());
-        out.text(webhook.url());
-        out.text(webhook.format().name());
-        out.text(webhook.secret());
-        out.each(webhook.kinds(), (to, kind) -> to.text(kind.name()));
-        out.each(webhook.namespaces(), (to, namespace) -> to.text(namespace.id()));
-        out.text(webhook.language().name());
-    }
-
-    private static Webhook webhook(ByteReader in) {
+    private static Webhook webhook(Fields<Webhook> io) {
         return new Webhook(
-                in.text(),
-                in.text(),
-                in.constant(Webhook.Format.class),
-                in.text(),
-                in.each(from -> from.constant(WebhookEvent.Kind.class)),
-                in.each(ConfigCommandCodec::namespace),
-                in.constant(Webhook.Language.class));
+                io.text(Webhook::name),
+                io.text(Webhook::url),
+                io.constant(Webhook::format, Webhook.Format.class),
+                io.text(Webhook::secret),
+                io.list(Webhook::kinds, Format.constant(WebhookEvent.Kind.class)),
+                io.list(Webhook::namespaces, ConfigFields.NAMESPACE),
+                io.constant(Webhook::language, Webhook.Language.class));
     }
 
-    private static void cursor(ByteWriter out, HistoryCursor cursor) {
-        out.int64(cursor.number());
-        out.text(cursor.key());
-        out.int64(cursor.atMillis());
-        out.each(cursor.gaps(), ByteWriter::int64);
-        out.int64(cursor.startMillis());
-    }
-
-    private static HistoryCursor cursor(ByteReader in) {
+    private static HistoryCursor cursor(Fields<HistoryCursor> io) {
         return new HistoryCursor(
-                in.int64(), in.text(), in.int64(), in.each(ByteReader::int64), in.int64());
+                io.int64(HistoryCursor::number),
+                io.text(HistoryCursor::key),
+                io.int64(HistoryCursor::atMillis),
+                io.list(HistoryCursor::gaps, Format.INT64),
+                io.int64(HistoryCursor::startMillis));
     }
 
-    private static void event(ByteWriter out, WebhookEvent event) {
-        out.text(event.id());
-        out.text(event.type().name());
-        out.int64(event.atMillis());
-        out.optional(event.namespace(), (to, namespace) -> to.text(namespace.id()));
-        out.texts(event.details());
-    }
-
-    private static WebhookEvent event(ByteReader in) {
+    private static WebhookEvent event(Fields<WebhookEvent> io) {
         return new WebhookEvent(
-                in.text(),
-                in.constant(WebhookEvent.Type.class),
-                in.int64(),
-                in.optional(ConfigCommandCodec::namespace),
-                in.texts());
+                io.text(WebhookEvent::id),
+                io.constant(WebhookEvent::type, WebhookEvent.Type.class),
+                io.int64(WebhookEvent::atMillis),
+                io.optional(WebhookEvent::namespace, ConfigFields.NAMESPACE),
+                io.field(WebhookEvent::details, Format.of(ByteWriter::texts, ByteReader::texts)));
     }
 
-    private static void transition(ByteWriter out, Transition transition) {
-        out.text(transition.topic());
-        out.flag(transition.holds());
-        out.optional(transition.event(), WebhookCodec::event);
-    }
-
-    private static Transition transition(ByteReader in) {
-        return new Transition(in.text(), in.flag(), in.optional(WebhookCodec::event));
+    private static Transition transition(Fields<Transition> io) {
+        return new Transition(
+                io.text(Transition::topic),
+                io.flag(Transition::holds),
+                io.optional(Transition::event, WebhookCodec::event));
     }
 }

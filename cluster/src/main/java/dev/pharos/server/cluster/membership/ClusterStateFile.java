@@ -2,9 +2,9 @@ package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.cluster.codec.ByteReader;
-import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
+import dev.pharos.server.cluster.codec.Fields;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.spi.NodeAddress;
@@ -27,6 +27,8 @@ import java.util.TreeMap;
 public final class ClusterStateFile {
     private static final ChecksummedFile.Kind KIND =
             new ChecksummedFile.Kind(new Phrase("cluster state file"), 0x5048_434C_5553_5431L, 1);
+
+    private static final Format<Content> FORMAT = ClusterStateFile::fields;
 
     private final Path file;
     private volatile Content content;
@@ -120,21 +122,15 @@ public final class ClusterStateFile {
         }
         AtomicFile.replaceDurably(
                 file,
-                path -> new ChecksummedFile(path, KIND).write(parts -> parts.accept(encode(next))));
+                path ->
+                        new ChecksummedFile(path, KIND)
+                                .write(parts -> parts.accept(FORMAT.encode(next))));
         content = next;
-    }
-
-    private static byte[] encode(Content content) {
-        ByteWriter out = new ByteWriter();
-        out.text(content.stage.name());
-        out.optional(content.cluster, ByteWriter::text);
-        out.map(content.known, NamingFields::node, NamingFields::nodeAddress);
-        return out.toBytes();
     }
 
     private static Content read(Path file) throws IOException {
         List<Content> contents = new ArrayList<>();
-        new ChecksummedFile(file, KIND).read(part -> contents.add(decode(new ByteReader(part))));
+        new ChecksummedFile(file, KIND).read(part -> contents.add(FORMAT.decode(part)));
         if (contents.size() != 1) {
             throw new PhrasedException(
                     new Phrase("{file} is damaged: it has {count} parts (expected: 1)")
@@ -144,11 +140,10 @@ public final class ClusterStateFile {
         return contents.getFirst();
     }
 
-    private static Content decode(ByteReader in) {
-        Stage stage = in.constant(Stage.class);
-        Optional<String> cluster = in.optional(ByteReader::text);
-        var known = in.<NodeId, NodeAddress>map(NamingFields::node, NamingFields::nodeAddress);
-        in.end();
-        return new Content(stage, cluster, known);
+    private static Content fields(Fields<Content> io) {
+        return new Content(
+                io.constant(Content::stage, Stage.class),
+                io.optional(Content::cluster, Format.TEXT),
+                io.field(Content::known, Format.map(NamingFields.NODE, NamingFields.NODE_ADDRESS)));
     }
 }

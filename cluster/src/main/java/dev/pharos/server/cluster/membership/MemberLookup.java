@@ -49,7 +49,7 @@ final class MemberLookup {
             out.int32(VERSION);
             out.flag(hasLeader);
             out.flag(knowsAsker);
-            out.map(members, NamingFields::node, (to, entry) -> to.text(entry.toString()));
+            out.map(members, NamingFields.NODE::write, (to, entry) -> to.text(entry.toString()));
             return out.toBytes();
         }
 
@@ -60,7 +60,7 @@ final class MemberLookup {
         static Answer decode(byte[] message) {
             ByteReader in = new ByteReader(message);
             in.expectVersion("a member list", VERSION);
-            return new Answer(in.flag(), in.flag(), in.map(NamingFields::node, Answer::entry));
+            return new Answer(in.flag(), in.flag(), in.map(NamingFields.NODE::read, Answer::entry));
         }
 
         private static SeedNode entry(ByteReader in) {

@@ -1,14 +1,13 @@
 package dev.pharos.server.cluster.query;
 
-import static dev.pharos.server.cluster.query.PeerQuery.Format.TEXT;
-
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.ConfigFields;
+import dev.pharos.server.cluster.codec.Fields;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.codec.NamingFields;
-import dev.pharos.server.cluster.query.PeerQuery.Format;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.client.ClientDirectory.ClientInterests;
 import dev.pharos.server.spi.client.ClientDirectory.Listener;
@@ -23,7 +22,6 @@ import dev.pharos.server.spi.client.ClientDirectory.SubscribedClient;
 import dev.pharos.server.spi.client.ClientDirectory.Usage;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.spi.cluster.PeerNetwork;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -36,36 +34,33 @@ import java.util.function.BiFunction;
  */
 record ClientQuery<Q, A>(
         PeerQuery<Q, A> wire, BiFunction<ClientDirectory, Q, CompletionStage<A>> run) {
-    private static final Format<ConfigKey> KEY = new Format<>(ConfigFields::key, ConfigFields::key);
+
+    private static final Format<Map<ConfigKey, String>> MD5S =
+            Format.of(ConfigFields::md5s, ConfigFields::md5s);
 
     static final ClientQuery<ServiceName, List<SubscribedClient>> SUBSCRIBERS =
             new ClientQuery<>(
                     1,
-                    new Format<ServiceName>(NamingFields::name, NamingFields::name),
-                    new Format<SubscribedClient>(ClientQuery::write, ClientQuery::subscribed)
-                            .list(),
+                    NamingFields.SERVICE,
+                    Format.list(ClientQuery::subscribed),
                     ClientDirectory::subscribers);
 
     static final ClientQuery<ConfigKey, Map<String, String>> LISTENERS =
             new ClientQuery<>(
                     2,
-                    KEY,
-                    new Format<Map<String, String>>(ByteWriter::texts, ByteReader::texts),
+                    ConfigFields.KEY,
+                    Format.of(ByteWriter::texts, ByteReader::texts),
                     ClientDirectory::listeners);
 
     static final ClientQuery<String, Map<ConfigKey, String>> LISTENED =
-            new ClientQuery<>(
-                    3,
-                    TEXT,
-                    new Format<Map<ConfigKey, String>>(ClientQuery::write, ClientQuery::listened),
-                    ClientDirectory::listenedFrom);
+            new ClientQuery<>(3, Format.TEXT, MD5S, ClientDirectory::listenedFrom);
 
     /** Asks for the load of a node. The query has no parameter, so an empty text is sent. */
     static final ClientQuery<String, List<NodeLoad>> LOADS =
             new ClientQuery<>(
                     4,
-                    TEXT,
-                    new Format<NodeLoad>(ClientQuery::write, ClientQuery::load).list(),
+                    Format.TEXT,
+                    Format.list(ClientQuery::load),
                     (clients, _) -> clients.loads());
 
     /**
@@ -75,16 +70,16 @@ record ClientQuery<Q, A>(
     static final ClientQuery<String, List<NodeResources>> RESOURCES =
             new ClientQuery<>(
                     5,
-                    TEXT,
-                    new Format<NodeResources>(ClientQuery::write, ClientQuery::resources).list(),
+                    Format.TEXT,
+                    Format.list(ClientQuery::resources),
                     (clients, _) -> clients.resources());
 
     /** Asks for the IP addresses of clients. Only older builds of the console use this query. */
     static final ClientQuery<String, List<String>> ADDRESSES =
             new ClientQuery<>(
                     7,
-                    TEXT,
-                    TEXT.list(),
+                    Format.TEXT,
+                    Format.list(Format.TEXT),
                     (clients, search) -> clients.programs(search).thenApply(ClientQuery::ips));
 
     /**
@@ -93,66 +88,44 @@ record ClientQuery<Q, A>(
      */
     static final ClientQuery<String, List<Program>> PROGRAMS =
             new ClientQuery<>(
-                    14,
-                    TEXT,
-                    new Format<Program>(
-                                    (out, program) -> {
-                                        out.text(program.ip());
-                                        out.text(program.app());
-                                        out.text(program.connection());
-                                    },
-                                    in -> new Program(in.text(), in.text(), in.text()))
-                            .list(),
-                    ClientDirectory::programs);
+                    14, Format.TEXT, Format.list(ClientQuery::program), ClientDirectory::programs);
 
     /** Release 0.1 does not support this query. */
     static final ClientQuery<String, List<Program>> PROGRAMS_OF_0_3 =
             new ClientQuery<>(
                     10,
-                    TEXT,
-                    new Format<Program>(
-                                    (out, program) -> {
-                                        out.text(program.ip());
-                                        out.text(program.app());
-                                    },
-                                    in -> new Program(in.text(), in.text()))
-                            .list(),
+                    Format.TEXT,
+                    Format.list(io -> new Program(io.text(Program::ip), io.text(Program::app))),
                     ClientDirectory::programs);
 
     static final ClientQuery<List<String>, List<ClientInterests>> INTERESTS =
             new ClientQuery<>(
                     8,
-                    TEXT.list(),
-                    new Format<ClientInterests>(ClientQuery::write, ClientQuery::interests).list(),
+                    Format.list(Format.TEXT),
+                    Format.list(ClientQuery::interests),
                     ClientDirectory::interests);
 
     /** Release 0.1 does not support this query. */
     static final ClientQuery<ConfigKey, List<ListeningClient>> LISTENING =
             new ClientQuery<>(
                     11,
-                    KEY,
-                    new Format<ListeningClient>(
-                                    (out, one) -> {
-                                        write(out, one.client());
-                                        out.text(one.md5());
-                                    },
-                                    in -> new ListeningClient(subscriber(in), in.text()))
-                            .list(),
+                    ConfigFields.KEY,
+                    Format.list(ClientQuery::listening),
                     ClientDirectory::listeningClients);
 
     static final ClientQuery<String, List<PushReport>> PUSHES =
             new ClientQuery<>(
                     12,
-                    TEXT,
-                    new Format<PushReport>(ClientQuery::write, ClientQuery::pushes).list(),
+                    Format.TEXT,
+                    Format.list(ClientQuery::pushes),
                     (clients, _) -> clients.pushes());
 
     /** Asks a node to move clients to other nodes. Release 0.1 does not support this query. */
     static final ClientQuery<List<Relocation>, Integer> RELOCATE =
             new ClientQuery<>(
                     9,
-                    new Format<Relocation>(ClientQuery::write, ClientQuery::relocation).list(),
-                    new Format<Integer>(ByteWriter::int32, ByteReader::int32),
+                    Format.list(ClientQuery::relocation),
+                    Format.INT32,
                     ClientDirectory::relocate);
 
     /**
@@ -161,8 +134,8 @@ record ClientQuery<Q, A>(
     static final ClientQuery<List<ConfigKey>, List<Listener>> ALL_LISTENERS =
             new ClientQuery<>(
                     13,
-                    KEY.list(),
-                    new Format<Listener>(ClientQuery::write, ClientQuery::listener).list(),
+                    Format.list(ConfigFields.KEY),
+                    Format.list(ClientQuery::listener),
                     (clients, keys) -> clients.allListeners(keys).thenApply(ClientQuery::own));
 
     static final List<ClientQuery<?, ?>> ALL =
@@ -193,36 +166,6 @@ record ClientQuery<Q, A>(
         return new PeerQuery.Handler<>(wire, question -> run.apply(here, question));
     }
 
-    private static void write(ByteWriter out, SubscribedClient one) {
-        write(out, one.client());
-        out.text(one.clusters());
-    }
-
-    private static void write(ByteWriter out, Subscriber client) {
-        out.text(client.id());
-        out.text(client.ip());
-        out.int32(client.port());
-        out.text(client.agent());
-        out.text(client.app());
-    }
-
-    private static void write(ByteWriter out, ClientInterests interests) {
-        write(out, interests.client());
-        out.each(interests.services(), NamingFields::name);
-        write(out, interests.configs());
-    }
-
-    private static ClientInterests interests(ByteReader in) {
-        return new ClientInterests(subscriber(in), in.each(NamingFields::name), listened(in));
-    }
-
-    private static void write(ByteWriter out, Listener listener) {
-        ConfigFields.key(out, listener.key());
-        write(out, listener.client());
-        out.text(listener.md5());
-        out.text(listener.presence().name());
-    }
-
     private static List<Listener> own(ClientDirectory.Listeners here) {
         return here.byNode().stream()
                 .findFirst()
@@ -234,94 +177,90 @@ record ClientQuery<Q, A>(
                                                 + " track"));
     }
 
-    private static Listener listener(ByteReader in) {
-        return new Listener(
-                ConfigFields.key(in),
-                subscriber(in),
-                in.text(),
-                in.constant(Listener.Presence.class));
-    }
-
-    private static Subscriber subscriber(ByteReader in) {
-        return new Subscriber(in.text(), in.text(), in.int32(), in.text(), in.text());
-    }
-
-    private static SubscribedClient subscribed(ByteReader in) {
-        return new SubscribedClient(subscriber(in), in.text());
-    }
-
-    private static void write(ByteWriter out, Map<ConfigKey, String> listened) {
-        out.map(listened, ConfigFields::key, ByteWriter::text);
-    }
-
-    private static Map<ConfigKey, String> listened(ByteReader in) {
-        return in.map(ConfigFields::key, ByteReader::text);
-    }
-
-    private static void write(ByteWriter out, Relocation relocation) {
-        NamingFields.nodeAddress(out, relocation.from());
-        NamingFields.nodeAddress(out, relocation.to());
-        out.int32(relocation.clients());
-    }
-
-    private static Relocation relocation(ByteReader in) {
-        return new Relocation(
-                NamingFields.nodeAddress(in), NamingFields.nodeAddress(in), in.int32());
-    }
-
-    private static void write(ByteWriter out, NodeLoad load) {
-        NamingFields.nodeAddress(out, load.node());
-        out.int32(load.connections());
-        out.int32(load.clients());
-        out.float64(load.load());
-        out.float64(load.cpu());
-    }
-
-    private static NodeLoad load(ByteReader in) {
-        return new NodeLoad(
-                NamingFields.nodeAddress(in), in.int32(), in.int32(), in.float64(), in.float64());
-    }
-
-    private static void write(ByteWriter out, PushReport report) {
-        out.each(
-                report.samples(),
-                (o, sample) -> {
-                    o.int64(sample.atMillis());
-                    o.float64(sample.perSecond());
-                    o.int64(sample.missing());
-                });
-        out.each(report.slow(), ClientQuery::write);
-    }
-
-    private static PushReport pushes(ByteReader in) {
-        return new PushReport(
-                in.each(i -> new PushSample(i.int64(), i.float64(), i.int64())),
-                in.each(ClientQuery::subscriber));
-    }
-
-    private static void write(ByteWriter out, NodeResources resources) {
-        NamingFields.nodeAddress(out, resources.node());
-        out.text(resources.version());
-        out.int64(resources.uptime().toMillis());
-        write(out, resources.memory());
-        write(out, resources.disk());
-    }
-
-    private static void write(ByteWriter out, Usage usage) {
-        out.int64(usage.used());
-        out.int64(usage.total());
-    }
-
-    private static NodeResources resources(ByteReader in) {
-        return new NodeResources(
-                NamingFields.nodeAddress(in),
-                in.text(),
-                Duration.ofMillis(in.int64()),
-                new Usage(in.int64(), in.int64()),
-                new Usage(in.int64(), in.int64()));
-    }
-
     private static List<String> ips(List<Program> programs) {
         return programs.stream().map(Program::ip).distinct().toList();
+    }
+
+    private static Subscriber subscriber(Fields<Subscriber> io) {
+        return new Subscriber(
+                io.text(Subscriber::id),
+                io.text(Subscriber::ip),
+                io.int32(Subscriber::port),
+                io.text(Subscriber::agent),
+                io.text(Subscriber::app));
+    }
+
+    private static SubscribedClient subscribed(Fields<SubscribedClient> io) {
+        return new SubscribedClient(
+                io.field(SubscribedClient::client, ClientQuery::subscriber),
+                io.text(SubscribedClient::clusters));
+    }
+
+    private static ListeningClient listening(Fields<ListeningClient> io) {
+        return new ListeningClient(
+                io.field(ListeningClient::client, ClientQuery::subscriber),
+                io.text(ListeningClient::md5));
+    }
+
+    private static Program program(Fields<Program> io) {
+        return new Program(
+                io.text(Program::ip), io.text(Program::app), io.text(Program::connection));
+    }
+
+    private static ClientInterests interests(Fields<ClientInterests> io) {
+        return new ClientInterests(
+                io.field(ClientInterests::client, ClientQuery::subscriber),
+                io.list(ClientInterests::services, NamingFields.SERVICE),
+                io.field(ClientInterests::configs, MD5S));
+    }
+
+    private static Listener listener(Fields<Listener> io) {
+        return new Listener(
+                io.field(Listener::key, ConfigFields.KEY),
+                io.field(Listener::client, ClientQuery::subscriber),
+                io.text(Listener::md5),
+                io.constant(Listener::presence, Listener.Presence.class));
+    }
+
+    private static Relocation relocation(Fields<Relocation> io) {
+        return new Relocation(
+                io.field(Relocation::from, NamingFields.NODE_ADDRESS),
+                io.field(Relocation::to, NamingFields.NODE_ADDRESS),
+                io.int32(Relocation::clients));
+    }
+
+    private static NodeLoad load(Fields<NodeLoad> io) {
+        return new NodeLoad(
+                io.field(NodeLoad::node, NamingFields.NODE_ADDRESS),
+                io.int32(NodeLoad::connections),
+                io.int32(NodeLoad::clients),
+                io.field(NodeLoad::load, Format.FLOAT64),
+                io.field(NodeLoad::cpu, Format.FLOAT64));
+    }
+
+    private static PushReport pushes(Fields<PushReport> io) {
+        return new PushReport(
+                io.list(PushReport::samples, ClientQuery::sample),
+                io.list(PushReport::slow, ClientQuery::subscriber));
+    }
+
+    private static PushSample sample(Fields<PushSample> io) {
+        return new PushSample(
+                io.int64(PushSample::atMillis),
+                io.field(PushSample::perSecond, Format.FLOAT64),
+                io.int64(PushSample::missing));
+    }
+
+    private static NodeResources resources(Fields<NodeResources> io) {
+        return new NodeResources(
+                io.field(NodeResources::node, NamingFields.NODE_ADDRESS),
+                io.text(NodeResources::version),
+                io.field(NodeResources::uptime, Format.MILLIS),
+                io.field(NodeResources::memory, ClientQuery::usage),
+                io.field(NodeResources::disk, ClientQuery::usage));
+    }
+
+    private static Usage usage(Fields<Usage> io) {
+        return new Usage(io.int64(Usage::used), io.int64(Usage::total));
     }
 }

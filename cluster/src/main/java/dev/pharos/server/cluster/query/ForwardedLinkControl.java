@@ -2,52 +2,50 @@ package dev.pharos.server.cluster.query;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
-import dev.pharos.server.cluster.query.PeerQuery.Format;
+import dev.pharos.server.cluster.codec.Fields;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.link.LinkControl;
 import dev.pharos.server.spi.link.LinkProblem;
 import dev.pharos.server.spi.link.LinkStatus;
+import dev.pharos.server.spi.link.LinkStatus.Clients;
+import dev.pharos.server.spi.link.LinkStatus.Copies;
+import dev.pharos.server.spi.link.LinkStatus.Names;
+import dev.pharos.server.spi.link.LinkStatus.Stale;
 import dev.pharos.server.spi.link.MoveStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /** Sends requests about links to the node that runs them. */
 public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements LinkControl {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    private record StatusRequest(String link, boolean withClients) {}
+    private static final Format<Phrase> PHRASE =
+            Format.of(
+                    ForwardedLinkControl::writePhrase,
+                    in -> in.untilCode(new Phrase(in.text(), in.text())));
 
-    private record OverwriteRequest(String link, List<String> configs) {}
-
-    private static final PeerQuery<StatusRequest, LinkStatus> STATUS =
+    /** Asks for the status of a link. The flag says whether to include the clients. */
+    private static final PeerQuery<Map.Entry<String, Boolean>, LinkStatus> STATUS =
             new PeerQuery<>(
                     PeerNetwork.Topic.LINK_CONTROL,
                     1,
-                    new Format<StatusRequest>(
-                            (out, request) -> {
-                                out.text(request.link());
-                                out.flag(request.withClients());
-                            },
-                            in -> new StatusRequest(in.text(), in.flag())),
-                    new Format<LinkStatus>(
-                            ForwardedLinkControl::write, ForwardedLinkControl::readStatus));
+                    Format.entry(Format.TEXT, Format.FLAG),
+                    ForwardedLinkControl::linkStatus);
 
-    private static final PeerQuery<OverwriteRequest, List<String>> OVERWRITE =
+    /** Asks a link to overwrite some configurations. */
+    private static final PeerQuery<Map.Entry<String, List<String>>, List<String>> OVERWRITE =
             new PeerQuery<>(
                     PeerNetwork.Topic.LINK_CONTROL,
                     2,
-                    new Format<OverwriteRequest>(
-                            (out, request) -> {
-                                out.text(request.link());
-                                out.each(request.configs(), ByteWriter::text);
-                            },
-                            in -> new OverwriteRequest(in.text(), in.each(ByteReader::text))),
-                    Format.TEXT.list());
+                    Format.entry(Format.TEXT, Format.list(Format.TEXT)),
+                    Format.list(Format.TEXT));
 
     /** Answers the requests of other nodes with the links that run on this node. */
     public static void serve(PeerNetwork peers, LinkControl here) {
@@ -56,97 +54,39 @@ public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements Li
                 List.of(
                         new PeerQuery.Handler<>(
                                 STATUS,
-                                request -> here.status(request.link(), request.withClients())),
+                                request -> here.status(request.getKey(), request.getValue())),
                         new PeerQuery.Handler<>(
                                 OVERWRITE,
-                                request -> here.overwrite(request.link(), request.configs()))));
+                                request -> here.overwrite(request.getKey(), request.getValue()))));
     }
 
     @Override
     public CompletionStage<LinkStatus> status(String link, boolean withClients) {
-        return STATUS.ask(peers, node, new StatusRequest(link, withClients), TIMEOUT);
+        return STATUS.ask(peers, node, Map.entry(link, withClients), TIMEOUT);
     }
 
     @Override
     public CompletionStage<List<String>> overwrite(String link, List<String> configs) {
-        return OVERWRITE.ask(peers, node, new OverwriteRequest(link, configs), TIMEOUT);
+        return OVERWRITE.ask(peers, node, Map.entry(link, configs), TIMEOUT);
     }
 
-    private static void write(ByteWriter out, LinkStatus status) {
-        out.text(status.state().name());
-        out.text(status.node());
-        writePhrase(out, status.server());
-        writePhrase(out, status.failure());
-        out.int32(status.copies().imported());
-        out.int32(status.copies().exported());
-        out.int32(status.copies().configs());
-        out.flag(status.copies().sharesDatabase());
-        out.int32(status.stale().instances());
-        out.int64(status.stale().ageSeconds());
-        out.int64(status.stale().leftSeconds());
-        out.int32(status.problemCount());
-        writeProblems(
-                out,
-                status.problems().stream().filter(one -> one.kind().isKnownToRelease04()).toList());
-        writeNames(out, status.servicesThere());
-        out.optional(
-                status.clients(),
-                (to, clients) -> {
-                    writeNames(to, clients.found());
-                    to.int32(clients.checked());
-                    to.int32(clients.total());
-                    writePhrase(to, clients.failure());
-                });
-        // A node of release 0.4.0 stops reading here.
-        writeProblems(
-                out,
-                status.problems().stream()
-                        .filter(one -> !one.kind().isKnownToRelease04())
-                        .toList());
-        out.each(
-                status.checklist(),
-                (to, step) -> {
-                    to.text(step.topic().name());
-                    to.text(step.state().name());
-                    writePhrase(to, step.text());
-                    to.text(step.command());
-                    writeNames(to, step.items());
-                });
-        out.codes();
-    }
-
-    private static LinkStatus readStatus(ByteReader in) {
-        LinkStatus.State state = in.constant(LinkStatus.State.class);
-        String node = in.text();
-        Phrase server = readPhrase(in);
-        Phrase failure = readPhrase(in);
-        var copies = new LinkStatus.Copies(in.int32(), in.int32(), in.int32(), in.flag());
-        var stale = new LinkStatus.Stale(in.int32(), in.int64(), in.int64());
-        int problemCount = in.int32();
-        List<LinkProblem> problems = new ArrayList<>(readProblems(in));
-        LinkStatus.Names servicesThere = readNames(in);
-        Optional<LinkStatus.Clients> clients =
-                in.optional(
-                        from ->
-                                new LinkStatus.Clients(
-                                        readNames(from),
-                                        from.int32(),
-                                        from.int32(),
-                                        readPhrase(from)));
+    private static LinkStatus linkStatus(Fields<LinkStatus> io) {
+        LinkStatus.State state = io.constant(LinkStatus::state, LinkStatus.State.class);
+        String node = io.text(LinkStatus::node);
+        Phrase server = io.field(LinkStatus::server, PHRASE);
+        Phrase failure = io.field(LinkStatus::failure, PHRASE);
+        Copies copies = io.field(LinkStatus::copies, ForwardedLinkControl::copies);
+        Stale stale = io.field(LinkStatus::stale, ForwardedLinkControl::stale);
+        int problemCount = io.int32(LinkStatus::problemCount);
+        List<LinkProblem> problems = new ArrayList<>(problems(io, true));
+        Names servicesThere = io.field(LinkStatus::servicesThere, ForwardedLinkControl::names);
+        Optional<Clients> clients = io.optional(LinkStatus::clients, ForwardedLinkControl::clients);
         List<MoveStep> checklist = List.of();
-        if (in.hasMore()) {
-            problems.addAll(readProblems(in));
-            checklist =
-                    in.each(
-                            from ->
-                                    new MoveStep(
-                                            from.constant(MoveStep.Topic.class),
-                                            from.constant(MoveStep.State.class),
-                                            readPhrase(from),
-                                            from.text(),
-                                            readNames(from)));
+        if (io.hasMore()) { // The status of release 0.4.0 ends here.
+            problems.addAll(problems(io, false));
+            checklist = io.list(LinkStatus::checklist, ForwardedLinkControl::step);
         }
-        in.codes();
+        io.codes();
         return new LinkStatus(
                 state,
                 node,
@@ -161,32 +101,11 @@ public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements Li
                 checklist);
     }
 
-    private static void writeProblems(ByteWriter out, List<LinkProblem> problems) {
-        out.each(
-                problems,
-                (to, problem) -> {
-                    to.text(problem.kind().name());
-                    writePhrase(to, problem.item());
-                    writePhrase(to, problem.detail());
-                });
-    }
-
-    private static List<LinkProblem> readProblems(ByteReader in) {
-        return in.each(
-                from ->
-                        new LinkProblem(
-                                from.constant(LinkProblem.Kind.class),
-                                readPhrase(from),
-                                readPhrase(from)));
-    }
-
-    private static void writeNames(ByteWriter out, LinkStatus.Names names) {
-        out.int32(names.count());
-        out.each(names.first(), ByteWriter::text);
-    }
-
-    private static LinkStatus.Names readNames(ByteReader in) {
-        return new LinkStatus.Names(in.int32(), in.each(ByteReader::text));
+    private static List<LinkProblem> problems(Fields<LinkStatus> io, boolean ofRelease04) {
+        Predicate<LinkProblem> isWanted = one -> one.kind().isKnownToRelease04() == ofRelease04;
+        return io.list(
+                status -> status.problems().stream().filter(isWanted).toList(),
+                ForwardedLinkControl::problem);
     }
 
     private static void writePhrase(ByteWriter out, Phrase phrase) {
@@ -194,7 +113,46 @@ public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements Li
         out.text(phrase.chinese());
     }
 
-    private static Phrase readPhrase(ByteReader in) {
-        return in.untilCode(new Phrase(in.text(), in.text()));
+    private static LinkProblem problem(Fields<LinkProblem> io) {
+        return new LinkProblem(
+                io.constant(LinkProblem::kind, LinkProblem.Kind.class),
+                io.field(LinkProblem::item, PHRASE),
+                io.field(LinkProblem::detail, PHRASE));
+    }
+
+    private static Copies copies(Fields<Copies> io) {
+        return new Copies(
+                io.int32(Copies::imported),
+                io.int32(Copies::exported),
+                io.int32(Copies::configs),
+                io.flag(Copies::sharesDatabase));
+    }
+
+    private static Stale stale(Fields<Stale> io) {
+        return new Stale(
+                io.int32(Stale::instances),
+                io.int64(Stale::ageSeconds),
+                io.int64(Stale::leftSeconds));
+    }
+
+    private static Names names(Fields<Names> io) {
+        return new Names(io.int32(Names::count), io.list(Names::first, Format.TEXT));
+    }
+
+    private static Clients clients(Fields<Clients> io) {
+        return new Clients(
+                io.field(Clients::found, ForwardedLinkControl::names),
+                io.int32(Clients::checked),
+                io.int32(Clients::total),
+                io.field(Clients::failure, PHRASE));
+    }
+
+    private static MoveStep step(Fields<MoveStep> io) {
+        return new MoveStep(
+                io.constant(MoveStep::topic, MoveStep.Topic.class),
+                io.constant(MoveStep::state, MoveStep.State.class),
+                io.field(MoveStep::text, PHRASE),
+                io.text(MoveStep::command),
+                io.field(MoveStep::items, ForwardedLinkControl::names));
     }
 }

@@ -1,134 +1,106 @@
 package dev.pharos.server.cluster.query;
 
-import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.HealthCheckState;
-import dev.pharos.server.cluster.codec.ByteReader;
-import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.Fields;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.codec.NamingFields;
+import dev.pharos.server.cluster.codec.Variants;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.naming.EventReason;
+import dev.pharos.server.spi.naming.EventReason.Checked;
+import dev.pharos.server.spi.naming.EventReason.ConnectionEnded;
+import dev.pharos.server.spi.naming.EventReason.NoHeartbeat;
+import dev.pharos.server.spi.naming.EventReason.NodeOutOfReach;
+import dev.pharos.server.spi.naming.EventReason.ProbablyNoHeartbeat;
+import dev.pharos.server.spi.naming.EventReason.Replicated;
+import dev.pharos.server.spi.naming.EventReason.Requested;
 import dev.pharos.server.spi.naming.InstanceEvent;
-import dev.pharos.server.spi.naming.InstanceRecords;
+import dev.pharos.server.spi.naming.InstanceRecords.Contact;
+import dev.pharos.server.spi.naming.InstanceRecords.Removal;
 import dev.pharos.server.spi.naming.Prober;
-import java.util.List;
 
 /**
  * Binary format in which nodes exchange what they have recorded about instances: the events of each
- * instance, and its last heartbeat or health check.
+ * instance, and its last heartbeat or health check. {@code shiftMillis} is added to the times that
+ * are read.
  */
 final class InstanceRecordFields {
-    private static final int REQUESTED = 1;
-    private static final int NO_HEARTBEAT = 2;
-    private static final int CONNECTION_ENDED = 3;
-    private static final int NODE_OUT_OF_REACH = 4;
-    private static final int CHECKED = 5;
-    private static final int REPLICATED = 6;
-    private static final int PLAIN = 7;
-    private static final int PROBABLY_NO_HEARTBEAT = 8;
+    private static final Format<EventReason> REASON = reasons();
 
     private InstanceRecordFields() {}
 
-    static void event(ByteWriter out, InstanceEvent event) {
-        out.int64(event.atMillis());
-        NamingFields.address(out, event.address());
-        out.text(event.kind().name());
-        reason(out, event.reason());
-    }
-
-    static InstanceEvent event(ByteReader in, long shiftMillis) {
+    static InstanceEvent event(Fields<InstanceEvent> io, long shiftMillis) {
         return new InstanceEvent(
-                in.int64() + shiftMillis,
-                NamingFields.address(in),
-                in.constant(InstanceEvent.Kind.class),
-                reason(in));
+                io.int64(InstanceEvent::atMillis) + shiftMillis,
+                io.field(InstanceEvent::address, NamingFields.ADDRESS),
+                io.constant(InstanceEvent::kind, InstanceEvent.Kind.class),
+                io.field(InstanceEvent::reason, REASON));
     }
 
-    static void removal(ByteWriter out, InstanceRecords.Removal removal) {
-        NamingFields.name(out, removal.service());
-        event(out, removal.event());
+    static Removal removal(Fields<Removal> io, long shiftMillis) {
+        return new Removal(
+                io.field(Removal::service, NamingFields.SERVICE),
+                io.field(Removal::event, event -> event(event, shiftMillis)));
     }
 
-    static InstanceRecords.Removal removal(ByteReader in, long shiftMillis) {
-        return new InstanceRecords.Removal(NamingFields.name(in), event(in, shiftMillis));
+    static Contact contact(Fields<Contact> io, long shiftMillis) {
+        return new Contact(
+                io.field(Contact::address, NamingFields.ADDRESS),
+                io.optional(Contact::atMillis, Format.INT64).map(at -> at + shiftMillis),
+                io.optional(Contact::check, InstanceRecordFields::outcome));
     }
 
-    static void contact(ByteWriter out, InstanceRecords.Contact contact) {
-        NamingFields.address(out, contact.address());
-        out.optional(contact.atMillis(), ByteWriter::int64);
-        out.optional(contact.check(), InstanceRecordFields::outcome);
+    private static Format<EventReason> reasons() {
+        Variants<EventReason> all = new Variants<>("the unknown reason");
+        all.add(1, Requested.class, InstanceRecordFields::requested);
+        all.add(2, NoHeartbeat.class, InstanceRecordFields::noHeartbeat);
+        all.add(
+                3,
+                ConnectionEnded.class,
+                Format.TEXT.convert(ConnectionEnded::new, ConnectionEnded::connection));
+        all.add(
+                4,
+                NodeOutOfReach.class,
+                Format.list(NamingFields.NODE).convert(NodeOutOfReach::new, NodeOutOfReach::nodes));
+        all.add(
+                5,
+                Checked.class,
+                io -> new Checked(io.field(Checked::outcome, InstanceRecordFields::outcome)));
+        all.add(6, Replicated.class, InstanceRecordFields::replicated);
+        all.add(7, EventReason.Plain.class, Format.constant(EventReason.Plain.class));
+        all.add(
+                8,
+                ProbablyNoHeartbeat.class,
+                NamingFields.NODE.convert(ProbablyNoHeartbeat::new, ProbablyNoHeartbeat::from));
+        return all.format();
     }
 
-    static InstanceRecords.Contact contact(ByteReader in, long shiftMillis) {
-        return new InstanceRecords.Contact(
-                NamingFields.address(in),
-                in.optional(time -> time.int64() + shiftMillis),
-                in.optional(InstanceRecordFields::outcome));
+    private static Requested requested(Fields<Requested> io) {
+        return new Requested(
+                io.field(Requested::caller, InstanceRecordFields::caller),
+                io.text(Requested::connection));
     }
 
-    private static void reason(ByteWriter out, EventReason reason) {
-        switch (reason) {
-            case EventReason.Requested(var caller, var connection) -> {
-                out.int8(REQUESTED);
-                List.of(caller.ip(), caller.agent(), caller.app(), caller.user(), connection)
-                        .forEach(out::text);
-            }
-            case EventReason.NoHeartbeat(var silentMillis, var isExact) -> {
-                out.int8(NO_HEARTBEAT);
-                out.int64(silentMillis);
-                out.flag(isExact);
-            }
-            case EventReason.ConnectionEnded(var connection) -> {
-                out.int8(CONNECTION_ENDED);
-                out.text(connection);
-            }
-            case EventReason.NodeOutOfReach(var nodes) -> {
-                out.int8(NODE_OUT_OF_REACH);
-                out.each(nodes, NamingFields::node);
-            }
-            case EventReason.Checked(var outcome) -> {
-                out.int8(CHECKED);
-                outcome(out, outcome);
-            }
-            case EventReason.Replicated(var from, var isLate) -> {
-                out.int8(REPLICATED);
-                out.text(from.value());
-                out.flag(isLate);
-            }
-            case EventReason.ProbablyNoHeartbeat(var from) -> {
-                out.int8(PROBABLY_NO_HEARTBEAT);
-                out.text(from.value());
-            }
-            case EventReason.Plain plain -> {
-                out.int8(PLAIN);
-                out.text(plain.name());
-            }
-        }
+    private static Caller caller(Fields<Caller> io) {
+        return new Caller(
+                io.text(Caller::ip),
+                io.text(Caller::agent),
+                io.text(Caller::app),
+                io.text(Caller::user));
     }
 
-    private static EventReason reason(ByteReader in) {
-        int type = in.int8();
-        return switch (type) {
-            case REQUESTED ->
-                    new EventReason.Requested(
-                            new Caller(in.text(), in.text(), in.text(), in.text()), in.text());
-            case NO_HEARTBEAT -> new EventReason.NoHeartbeat(in.int64(), in.flag());
-            case CONNECTION_ENDED -> new EventReason.ConnectionEnded(in.text());
-            case NODE_OUT_OF_REACH -> new EventReason.NodeOutOfReach(in.each(NamingFields::node));
-            case CHECKED -> new EventReason.Checked(outcome(in));
-            case REPLICATED -> new EventReason.Replicated(new NodeId(in.text()), in.flag());
-            case PROBABLY_NO_HEARTBEAT ->
-                    new EventReason.ProbablyNoHeartbeat(new NodeId(in.text()));
-            case PLAIN -> in.constant(EventReason.Plain.class);
-            default -> throw in.broken("the unknown reason " + type);
-        };
+    private static NoHeartbeat noHeartbeat(Fields<NoHeartbeat> io) {
+        return new NoHeartbeat(io.int64(NoHeartbeat::silentMillis), io.flag(NoHeartbeat::isExact));
     }
 
-    private static void outcome(ByteWriter out, Prober.Outcome outcome) {
-        out.text(outcome.result().name());
-        out.int32(outcome.httpStatus());
+    private static Replicated replicated(Fields<Replicated> io) {
+        return new Replicated(
+                io.field(Replicated::from, NamingFields.NODE), io.flag(Replicated::isLate));
     }
 
-    private static Prober.Outcome outcome(ByteReader in) {
-        return new Prober.Outcome(in.constant(HealthCheckState.Result.class), in.int32());
+    private static Prober.Outcome outcome(Fields<Prober.Outcome> io) {
+        return new Prober.Outcome(
+                io.constant(Prober.Outcome::result, HealthCheckState.Result.class),
+                io.int32(Prober.Outcome::httpStatus));
     }
 }

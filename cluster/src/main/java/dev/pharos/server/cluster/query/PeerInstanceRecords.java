@@ -3,10 +3,9 @@ package dev.pharos.server.cluster.query;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.server.cluster.codec.ByteReader;
-import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.Fields;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.codec.NamingFields;
-import dev.pharos.server.cluster.query.PeerQuery.Format;
 import dev.pharos.server.cluster.query.PeerQuery.Handler;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.PeerNetwork;
@@ -17,7 +16,6 @@ import dev.pharos.server.spi.naming.InstanceRecords.Removal;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -39,19 +37,11 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerNetwork network, Node
      */
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final Format<ServiceName> SERVICE =
-            new Format<>(NamingFields::name, NamingFields::name);
-    private static final Format<Instances> INSTANCES =
-            new Format<>(Instances::write, Instances::read);
-
     private record Instances(ServiceName service, List<Instance.Address> addresses) {
-        static void write(ByteWriter out, Instances some) {
-            NamingFields.name(out, some.service);
-            out.each(some.addresses, NamingFields::address);
-        }
-
-        static Instances read(ByteReader in) {
-            return new Instances(NamingFields.name(in), in.each(NamingFields::address));
+        static Instances fields(Fields<Instances> io) {
+            return new Instances(
+                    io.field(Instances::service, NamingFields.SERVICE),
+                    io.list(Instances::addresses, NamingFields.ADDRESS));
         }
     }
 
@@ -81,7 +71,7 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerNetwork network, Node
     }
 
     private static PeerQuery<ServiceName, List<InstanceEvent>> events(NodeRuntime clock) {
-        return query(1, SERVICE, clock, InstanceRecordFields::event, InstanceRecordFields::event);
+        return query(1, NamingFields.SERVICE, clock, InstanceRecordFields::event);
     }
 
     @Override
@@ -92,8 +82,7 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerNetwork network, Node
     }
 
     private static PeerQuery<Instances, List<Contact>> contacts(NodeRuntime clock) {
-        return query(
-                2, INSTANCES, clock, InstanceRecordFields::contact, InstanceRecordFields::contact);
+        return query(2, Instances::fields, clock, InstanceRecordFields::contact);
     }
 
     @Override
@@ -102,40 +91,28 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerNetwork network, Node
     }
 
     private static PeerQuery<String, List<Removal>> removals(NodeRuntime clock) {
-        return query(
-                3,
-                Format.TEXT,
-                clock,
-                InstanceRecordFields::removal,
-                InstanceRecordFields::removal);
+        return query(3, Format.TEXT, clock, InstanceRecordFields::removal);
     }
 
     /**
      * Creates a query that converts the times in its answer to this node's clock. Send the query
      * immediately, because the conversion assumes that it is sent now.
      *
-     * @param read reads one item of the answer. Its second argument is the clock difference in
-     *     milliseconds, which must be added to the item's times.
+     * @param item the format of one item of the answer. Its second argument is the clock difference
+     *     in milliseconds, which must be added to the item's times.
      */
     private static <Q, T> PeerQuery<Q, List<T>> query(
             int number,
             Format<Q> question,
             NodeRuntime clock,
-            BiConsumer<ByteWriter, T> write,
-            BiFunction<ByteReader, Long, T> read) {
+            BiFunction<Fields<T>, Long, T> item) {
         long sent = clock.millis();
         Format<List<T>> answer =
-                new Format<>(
-                        (out, items) -> {
-                            out.int64(clock.millis());
-                            out.each(items, write);
-                        },
-                        in -> {
-                            long answered = in.int64();
-                            long nearest =
-                                    Math.clamp(answered, sent, Math.max(sent, clock.millis()));
-                            return in.each(item -> read.apply(item, nearest - answered));
-                        });
+                io -> {
+                    long answered = io.int64(_ -> clock.millis());
+                    long nearest = Math.clamp(answered, sent, Math.max(sent, clock.millis()));
+                    return io.list(items -> items, one -> item.apply(one, nearest - answered));
+                };
         return new PeerQuery<>(PeerNetwork.Topic.INSTANCE_RECORDS, number, question, answer);
     }
 }

@@ -1,9 +1,10 @@
 package dev.pharos.server.cluster.query;
 
 import dev.pharos.core.model.ForeignText;
-import dev.pharos.server.cluster.codec.ByteReader;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ByteWriter;
-import dev.pharos.server.cluster.query.PeerQuery.Format;
+import dev.pharos.server.cluster.codec.Fields;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.query.PeerQuery.Handler;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.login.LoginReport;
@@ -20,10 +21,10 @@ public final class PeerLoginReports {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final PeerQuery<Boolean, LoginReport> REPORT =
             new PeerQuery<>(
-                    PeerNetwork.Topic.LOGIN_REPORT,
-                    1,
-                    new Format<>(ByteWriter::flag, ByteReader::flag),
-                    new Format<>(PeerLoginReports::report, PeerLoginReports::report));
+                    PeerNetwork.Topic.LOGIN_REPORT, 1, Format.FLAG, PeerLoginReports::report);
+
+    private static final Format<Phrase> FAILURE =
+            Format.of(ByteWriter::english, in -> in.untilCode(ForeignText.of(in.text())));
 
     private PeerLoginReports() {}
 
@@ -39,43 +40,32 @@ public final class PeerLoginReports {
         return (node, clears) -> REPORT.ask(network, node, clears, TIMEOUT);
     }
 
-    private static void report(ByteWriter out, LoginReport report) {
-        out.text(report.mode().name());
-        out.int64(report.sinceMillis());
-        out.flag(report.isTruncated());
-        out.each(report.entries(), PeerLoginReports::entry);
-        out.codes();
-    }
-
-    private static LoginReport report(ByteReader in) {
-        var report =
+    private static LoginReport report(Fields<LoginReport> io) {
+        LoginReport report =
                 new LoginReport(
-                        in.constant(LoginReport.Mode.class),
-                        in.int64(),
-                        in.flag(),
-                        in.each(PeerLoginReports::entry));
-        in.codes();
+                        io.constant(LoginReport::mode, LoginReport.Mode.class),
+                        io.int64(LoginReport::sinceMillis),
+                        io.flag(LoginReport::isTruncated),
+                        io.list(LoginReport::entries, PeerLoginReports::entry));
+        io.codes();
         return report;
     }
 
-    private static void entry(ByteWriter out, LoginReport.Entry entry) {
-        LoginReport.Client client = entry.client();
-        List.of(client.app(), client.ip(), client.agent(), client.user()).forEach(out::text);
-        out.english(client.failure());
-        out.text(entry.action());
-        out.text(entry.resource());
-        out.int64(entry.lastAt());
-        out.flag(entry.connected());
+    private static LoginReport.Entry entry(Fields<LoginReport.Entry> io) {
+        return new LoginReport.Entry(
+                io.field(LoginReport.Entry::client, PeerLoginReports::client),
+                io.text(LoginReport.Entry::action),
+                io.text(LoginReport.Entry::resource),
+                io.int64(LoginReport.Entry::lastAt),
+                io.flag(LoginReport.Entry::connected));
     }
 
-    private static LoginReport.Entry entry(ByteReader in) {
-        var client =
-                new LoginReport.Client(
-                        in.text(),
-                        in.text(),
-                        in.text(),
-                        in.text(),
-                        in.untilCode(ForeignText.of(in.text())));
-        return new LoginReport.Entry(client, in.text(), in.text(), in.int64(), in.flag());
+    private static LoginReport.Client client(Fields<LoginReport.Client> io) {
+        return new LoginReport.Client(
+                io.text(LoginReport.Client::app),
+                io.text(LoginReport.Client::ip),
+                io.text(LoginReport.Client::agent),
+                io.text(LoginReport.Client::user),
+                io.field(LoginReport.Client::failure, FAILURE));
     }
 }

@@ -5,13 +5,13 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.CodecException;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
@@ -21,20 +21,11 @@ import java.util.function.Function;
  *     query.
  */
 record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> answer) {
-    /** The binary format of a value. */
-    record Format<T>(BiConsumer<ByteWriter, T> write, Function<ByteReader, T> read) {
-        static final Format<String> TEXT = new Format<>(ByteWriter::text, ByteReader::text);
-
-        /** Returns the format of a list of such values. */
-        Format<List<T>> list() {
-            return new Format<>((out, all) -> out.each(all, write), in -> in.each(read));
-        }
-    }
 
     /** A query, and the code that answers it on this node. */
     record Handler<Q, A>(PeerQuery<Q, A> query, Function<Q, CompletionStage<A>> run) {
         private CompletionStage<byte[]> answer(ByteReader in) {
-            return run.apply(query.question.read.apply(in)).thenApply(query::encodeAnswer);
+            return run.apply(query.question.read(in)).thenApply(query::encodeAnswer);
         }
     }
 
@@ -44,11 +35,11 @@ record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> an
      */
     CompletionStage<A> ask(PeerNetwork network, NodeId node, Q value, Duration timeout) {
         return network.request(node, topic, message(value), timeout)
-                .thenApply(bytes -> answer.read.apply(new ByteReader(bytes)));
+                .thenApply(bytes -> answer.read(new ByteReader(bytes)));
     }
 
     byte[] message(Q value) {
-        return ByteWriter.encode(number, out -> question.write.accept(out, value));
+        return ByteWriter.encode(number, out -> question.write(out, value));
     }
 
     /**
@@ -82,7 +73,7 @@ record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> an
      * connection.
      */
     private byte[] encodeAnswer(A value) {
-        byte[] bytes = ByteWriter.encode(out -> answer.write.accept(out, value));
+        byte[] bytes = answer.encode(value);
         if (bytes.length > PeerNetwork.MESSAGE_MAX) {
             throw new IllegalStateException(
                     "the answer is too long: %d bytes (expected: at most %d)"

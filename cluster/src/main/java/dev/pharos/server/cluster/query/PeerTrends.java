@@ -1,8 +1,7 @@
 package dev.pharos.server.cluster.query;
 
-import dev.pharos.server.cluster.codec.ByteReader;
-import dev.pharos.server.cluster.codec.ByteWriter;
-import dev.pharos.server.cluster.query.PeerQuery.Format;
+import dev.pharos.server.cluster.codec.Fields;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.query.PeerQuery.Handler;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.TrendSample;
@@ -10,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.stream.LongStream;
 
 /**
  * Exchanges the samples of trends between nodes. A query fails if the other node runs a release
@@ -20,10 +18,7 @@ public final class PeerTrends {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final PeerQuery<Long, List<TrendSample>> SAMPLES =
             new PeerQuery<>(
-                    PeerNetwork.Topic.TRENDS,
-                    1,
-                    new Format<>(ByteWriter::int64, ByteReader::int64),
-                    new Format<>(PeerTrends::write, PeerTrends::read).list());
+                    PeerNetwork.Topic.TRENDS, 1, Format.INT64, Format.list(PeerTrends::sample));
 
     private PeerTrends() {}
 
@@ -38,26 +33,20 @@ public final class PeerTrends {
         return (node, firstMinute) -> SAMPLES.ask(network, node, firstMinute, TIMEOUT);
     }
 
-    private static void write(ByteWriter out, TrendSample sample) {
-        TrendSample.Activity activity = sample.activity();
-        LongStream.of(
-                        sample.minute(),
-                        sample.term(),
-                        sample.instances(),
-                        sample.connections(),
-                        activity.millis(),
-                        activity.requests(),
-                        activity.pushes(),
-                        activity.missedPushes())
-                .forEach(out::int64);
+    private static TrendSample sample(Fields<TrendSample> io) {
+        return new TrendSample(
+                io.int64(TrendSample::minute),
+                io.int64(TrendSample::term),
+                io.int64(TrendSample::instances),
+                io.int64(TrendSample::connections),
+                io.field(TrendSample::activity, PeerTrends::activity));
     }
 
-    private static TrendSample read(ByteReader in) {
-        return new TrendSample(
-                in.int64(),
-                in.int64(),
-                in.int64(),
-                in.int64(),
-                new TrendSample.Activity(in.int64(), in.int64(), in.int64(), in.int64()));
+    private static TrendSample.Activity activity(Fields<TrendSample.Activity> io) {
+        return new TrendSample.Activity(
+                io.int64(TrendSample.Activity::millis),
+                io.int64(TrendSample.Activity::requests),
+                io.int64(TrendSample.Activity::pushes),
+                io.int64(TrendSample.Activity::missedPushes));
     }
 }

@@ -14,6 +14,7 @@ import dev.pharos.server.cluster.replication.ReplicationMessages.Kind;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import dev.pharos.server.spi.naming.EphemeralCommandLog;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -89,12 +90,9 @@ record EphemeralCommandRouter(
         return network.request(
                         owner,
                         Topic.REPLICATION,
-                        ReplicationMessages.of(Kind.COMMAND, fields),
+                        Kind.COMMAND.message(fields),
                         settings.answerTimeout())
-                .thenApply(
-                        answer ->
-                                ReplicationMessages.read(
-                                        answer, in -> in.optional(ReplicationMessages::writes)))
+                .thenApply(answer -> ReplicationMessages.APPLIED.decode(ByteBuffer.wrap(answer)))
                 .thenCompose(this::applyWrites)
                 .handle(
                         (done, failure) ->

@@ -6,7 +6,6 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.server.cluster.codec.ByteReader;
-import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.StringPool;
@@ -98,9 +97,7 @@ final class EphemeralJournal implements AutoCloseable {
 
     /** Appends a batch. If the write fails, no part of the batch remains in the file. */
     void append(List<Delta> writes) throws IOException {
-        ByteWriter out = new ByteWriter();
-        out.each(writes, ReplicationFields::delta);
-        byte[] batch = out.toBytes();
+        byte[] batch = ReplicationFields.WRITES.encode(writes);
         if (bytes + batch.length > BYTES_MAX) {
             return;
         }

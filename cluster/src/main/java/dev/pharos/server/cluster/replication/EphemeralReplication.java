@@ -13,7 +13,6 @@ import dev.pharos.core.replication.RendezvousHash;
 import dev.pharos.core.replication.ReplicatedNamingState.AppliedCommand;
 import dev.pharos.core.replication.VersionVector;
 import dev.pharos.server.cluster.codec.ByteReader;
-import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.replication.ReplicationMessages.HeardNode;
 import dev.pharos.server.cluster.replication.ReplicationMessages.Kind;
@@ -27,6 +26,7 @@ import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import dev.pharos.server.spi.naming.EphemeralCommandLog;
 import dev.pharos.server.spi.naming.EphemeralReplica;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -339,8 +339,7 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     private void ask(ReplicationPeer peer, Report mine) {
-        byte[] message =
-                ReplicationMessages.of(Kind.REPORT, out -> ReplicationMessages.report(out, mine));
+        byte[] message = Kind.REPORT.message(ReplicationMessages.REPORT, mine);
         Duration timeout = settings.compareInterval();
         var answer = dependencies.network().request(peer.id, Topic.REPLICATION, message, timeout);
         var _ =
@@ -349,7 +348,7 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     private CompletionStage<Void> compareWith(ReplicationPeer peer, byte[] answer) {
-        Report theirs = ReplicationMessages.read(answer, ReplicationMessages::report);
+        Report theirs = ReplicationMessages.REPORT.decode(ByteBuffer.wrap(answer));
         return state().digest().thenAccept(mine -> compared(peer, mine, theirs));
     }
 
@@ -443,31 +442,29 @@ public final class EphemeralReplication implements AutoCloseable {
         return switch (kind) {
             case WRITES -> {
                 state().raiseRefMillis(in.int64());
-                yield state().applyInOrder(ReplicationMessages.writes(in))
+                yield state().applyInOrder(ReplicationFields.WRITES.read(in))
                         .thenApply(all -> received(from, all));
             }
             case RENEWALS -> {
-                for (RegistrationKey key : ReplicationMessages.keys(in)) {
+                for (RegistrationKey key : ReplicationMessages.KEYS.read(in)) {
                     Renew renew = new Renew(key.service(), key.client(), runtime.steadyMillis());
                     var _ = dependencies.local().append(renew);
                 }
                 yield CompletableFuture.completedStage(new byte[0]);
             }
             case REPORT -> {
-                Report theirs = ReplicationMessages.report(in);
+                Report theirs = ReplicationMessages.REPORT.read(in);
                 state().raiseRefMillis(theirs.refMillis());
                 yield report(from)
                         .thenApply(
                                 mine -> {
                                     loop.execute(() -> compareDigests(from, mine.digest(), theirs));
-                                    return ReplicationMessages.answer(
-                                            ReplicationMessages::report, mine);
+                                    return ReplicationMessages.REPORT.encode(mine);
                                 });
             }
             case STATE_PIECE ->
-                    transfer.serve(from, ReplicationMessages.pieceRequest(in))
-                            .thenApply(
-                                    p -> ReplicationMessages.answer(ReplicationMessages::piece, p));
+                    transfer.serve(from, ReplicationMessages.PIECE_REQUEST.read(in))
+                            .thenApply(ReplicationMessages.PIECE::encode);
             case COMMAND ->
                     state().applyForwarded(ReplicationMessages.command(in, runtime.steadyMillis()))
                             .thenApply(EphemeralReplication::performed);
@@ -505,6 +502,6 @@ public final class EphemeralReplication implements AutoCloseable {
         Optional<List<Delta>> writes =
                 Optional.of(appliedCommand.writes())
                         .filter(_ -> appliedCommand.outcome().equals(NamingOutcome.DONE));
-        return ByteWriter.encode(out -> out.optional(writes, ReplicationMessages::writes));
+        return ReplicationMessages.APPLIED.encode(writes);
     }
 }

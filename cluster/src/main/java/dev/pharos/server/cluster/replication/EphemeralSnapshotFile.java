@@ -11,8 +11,8 @@ import dev.pharos.core.replication.ReplicatedEntry;
 import dev.pharos.core.replication.VersionVector;
 import dev.pharos.core.replication.WriteId;
 import dev.pharos.server.cluster.codec.ByteReader;
-import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.cluster.codec.StringPool;
 import dev.pharos.server.cluster.codec.SubjectCodec;
@@ -48,9 +48,9 @@ record EphemeralSnapshotFile(Path file) {
     }
 
     private static void write(EphemeralSnapshot snapshot, SubjectCodec.Parts parts) {
-        parts.add(TIME, ByteWriter::int64, snapshot.refMillis());
-        parts.add(VERSIONS, ReplicationFields::versions, snapshot.state().versions());
-        snapshot.state().entries().forEach(one -> parts.add(ENTRY, ReplicationFields::entry, one));
+        parts.add(TIME, Format.INT64, snapshot.refMillis());
+        parts.add(VERSIONS, ReplicationFields.VERSIONS, snapshot.state().versions());
+        parts.addAll(ENTRY, ReplicationFields.ENTRY, snapshot.state().entries());
     }
 
     /**
@@ -73,7 +73,7 @@ record EphemeralSnapshotFile(Path file) {
                     switch (in.int8()) {
                         case TIME -> refMillis[0] = in.int64();
                         case SERVICE -> entries.addAll(service(in));
-                        case VERSIONS -> versions.merge(ReplicationFields.versions(in));
+                        case VERSIONS -> versions.merge(ReplicationFields.VERSIONS.read(in));
                         case ENTRY -> entries.add(ReplicationFields.entry(in));
                         default -> throw in.broken("a part of an unknown kind");
                     }

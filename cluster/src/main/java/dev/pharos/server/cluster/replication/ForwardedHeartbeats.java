@@ -90,10 +90,8 @@ final class ForwardedHeartbeats {
         for (int from = 0; from < keys.size(); from += BATCH_MAX) {
             int end = Math.min(keys.size(), from + BATCH_MAX);
             List<RegistrationKey> some = keys.subList(from, end);
-            byte[] message =
-                    ReplicationMessages.of(
-                            Kind.RENEWALS, out -> ReplicationMessages.keys(out, some));
-            network.send(node, Topic.REPLICATION, message);
+            network.send(
+                    node, Topic.REPLICATION, Kind.RENEWALS.message(ReplicationMessages.KEYS, some));
         }
     }
 }

@@ -16,7 +16,10 @@ import dev.pharos.core.replication.VersionVector.SeenRange;
 import dev.pharos.core.replication.WriteId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.Fields;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.codec.NamingFields;
+import java.util.List;
 
 /**
  * Binary format of the replicated registrations of ephemeral instances, used between nodes and in
@@ -31,6 +34,20 @@ final class ReplicationFields {
      * three such objects, but only a few different values exist: one for each start of a node.
      */
     private static final SharedValues<NodeIncarnation> INCARNATIONS = new SharedValues<>();
+
+    static final Format<NodeIncarnation> INCARNATION =
+            Format.of(ReplicationFields::incarnation, ReplicationFields::incarnation);
+    static final Format<ReplicatedEntry> ENTRY =
+            Format.of(ReplicationFields::entry, ReplicationFields::entry);
+    static final Format<List<Delta>> WRITES =
+            Format.of(
+                    (out, all) -> out.each(all, ReplicationFields::delta),
+                    in -> in.each(ReplicationFields::delta));
+    static final Format<VersionVector> VERSIONS =
+            Format.list(ReplicationFields::seenRange)
+                    .convert(VersionVector::of, VersionVector::seenRanges);
+    static final Format<Digest> DIGEST =
+            io -> new Digest(io.field(Digest::versions, VERSIONS), io.int64(Digest::hash));
 
     private ReplicationFields() {}
 
@@ -50,35 +67,6 @@ final class ReplicationFields {
 
     static WriteId writeId(ByteReader in) {
         return new WriteId(incarnation(in), in.int64());
-    }
-
-    static void versions(ByteWriter out, VersionVector versions) {
-        out.each(
-                versions.seenRanges(),
-                (to, seenRange) -> {
-                    incarnation(to, seenRange.incarnation());
-                    to.int64(seenRange.upTo());
-                    to.each(seenRange.beyond(), ByteWriter::int64);
-                });
-    }
-
-    static VersionVector versions(ByteReader in) {
-        return VersionVector.of(
-                in.each(
-                        from ->
-                                new SeenRange(
-                                        incarnation(from),
-                                        from.int64(),
-                                        from.each(ByteReader::int64))));
-    }
-
-    static void digest(ByteWriter out, Digest digest) {
-        versions(out, digest.versions());
-        out.int64(digest.hash());
-    }
-
-    static Digest digest(ByteReader in) {
-        return new Digest(versions(in), in.int64());
     }
 
     static void key(ByteWriter out, RegistrationKey key) {
@@ -157,5 +145,12 @@ final class ReplicationFields {
                     new Delta.Removal(writeId(in), key(in), writeId(in), writeId(in), stamp(in));
             default -> throw in.broken("a write of the unknown kind " + kind);
         };
+    }
+
+    private static SeenRange seenRange(Fields<SeenRange> io) {
+        return new SeenRange(
+                io.field(SeenRange::incarnation, INCARNATION),
+                io.int64(SeenRange::upTo),
+                io.list(SeenRange::beyond, Format.INT64));
     }
 }

@@ -13,13 +13,12 @@ import dev.pharos.core.replication.VersionVector;
 import dev.pharos.core.replication.WriteId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.Fields;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.codec.NamingFields;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Binary format of the messages with the topic {@code REPLICATION}. The first byte of a message is
@@ -28,6 +27,18 @@ import java.util.function.Function;
 final class ReplicationMessages {
     private static final int REGISTER = 1;
     private static final int DEREGISTER = 2;
+
+    static final Format<List<RegistrationKey>> KEYS =
+            Format.of(
+                    (out, all) -> out.each(all, ReplicationFields::key),
+                    in -> in.each(ReplicationFields::key));
+    static final Format<Report> REPORT = ReplicationMessages::report;
+    static final Format<PieceRequest> PIECE_REQUEST = ReplicationMessages::pieceRequest;
+    static final Format<Piece> PIECE = ReplicationMessages::piece;
+
+    /** The answer to a forwarded command: its writes, or empty if the command was refused. */
+    static final Format<Optional<List<Delta>>> APPLIED =
+            io -> io.optional(writes -> writes, ReplicationFields.WRITES);
 
     /** The kind of a message. Never reuse the number of a kind. */
     enum Kind {
@@ -57,6 +68,14 @@ final class ReplicationMessages {
 
         Kind(int number) {
             this.number = number;
+        }
+
+        <T> byte[] message(Format<T> format, T value) {
+            return message(out -> format.write(out, value));
+        }
+
+        byte[] message(Consumer<ByteWriter> fields) {
+            return ByteWriter.encode(number, fields);
         }
     }
 
@@ -115,89 +134,6 @@ final class ReplicationMessages {
         return Optional.empty();
     }
 
-    static byte[] of(Kind kind, Consumer<ByteWriter> fields) {
-        return ByteWriter.encode(kind.number, fields);
-    }
-
-    static <T> byte[] answer(BiConsumer<ByteWriter, T> write, T value) {
-        return ByteWriter.encode(out -> write.accept(out, value));
-    }
-
-    /** Decodes an answer with {@code fields}, and checks that no bytes remain. */
-    static <T> T read(byte[] answer, Function<ByteReader, T> fields) {
-        ByteReader in = new ByteReader(answer);
-        T read = fields.apply(in);
-        in.end();
-        return read;
-    }
-
-    static void writes(ByteWriter out, List<Delta> writes) {
-        out.each(writes, ReplicationFields::delta);
-    }
-
-    static List<Delta> writes(ByteReader in) {
-        return in.each(ReplicationFields::delta);
-    }
-
-    static void keys(ByteWriter out, Collection<RegistrationKey> keys) {
-        out.each(keys, ReplicationFields::key);
-    }
-
-    static List<RegistrationKey> keys(ByteReader in) {
-        return in.each(ReplicationFields::key);
-    }
-
-    static void report(ByteWriter out, Report report) {
-        ReplicationFields.incarnation(out, report.incarnation());
-        out.flag(report.reaches());
-        ReplicationFields.digest(out, report.digest());
-        out.int64(report.refMillis());
-        out.each(
-                report.heardNodes(),
-                (to, heardNode) -> {
-                    ReplicationFields.incarnation(to, heardNode.incarnation());
-                    to.int64(heardNode.agoMillis());
-                });
-    }
-
-    static Report report(ByteReader in) {
-        return new Report(
-                ReplicationFields.incarnation(in),
-                in.flag(),
-                ReplicationFields.digest(in),
-                in.int64(),
-                in.each(from -> new HeardNode(ReplicationFields.incarnation(from), from.int64())));
-    }
-
-    static void pieceRequest(ByteWriter out, PieceRequest pieceRequest) {
-        ReplicationFields.versions(out, pieceRequest.seen());
-        out.int64(pieceRequest.copy());
-        out.int32(pieceRequest.from());
-    }
-
-    static PieceRequest pieceRequest(ByteReader in) {
-        return new PieceRequest(ReplicationFields.versions(in), in.int64(), in.int32());
-    }
-
-    static void piece(ByteWriter out, Piece piece) {
-        out.int64(piece.copy());
-        out.optional(piece.next(), ByteWriter::int32);
-        ReplicationFields.versions(out, piece.versions());
-        out.each(piece.entries(), ReplicationFields::entry);
-        out.each(piece.known(), ReplicationFields::writeId);
-        out.int64(piece.order());
-    }
-
-    static Piece piece(ByteReader in) {
-        return new Piece(
-                in.int64(),
-                in.optional(ByteReader::int32),
-                ReplicationFields.versions(in),
-                in.each(ReplicationFields::entry),
-                in.each(ReplicationFields::writeId),
-                in.int64());
-    }
-
     static void register(ByteWriter out, Register register) {
         out.int8(REGISTER);
         NamingFields.name(out, register.service());
@@ -235,5 +171,39 @@ final class ReplicationMessages {
                             atMillis);
             default -> throw in.broken("a command of the unknown kind " + kind);
         };
+    }
+
+    private static Report report(Fields<Report> io) {
+        return new Report(
+                io.field(Report::incarnation, ReplicationFields.INCARNATION),
+                io.flag(Report::reaches),
+                io.field(Report::digest, ReplicationFields.DIGEST),
+                io.int64(Report::refMillis),
+                io.list(Report::heardNodes, ReplicationMessages::heardNode));
+    }
+
+    private static HeardNode heardNode(Fields<HeardNode> io) {
+        return new HeardNode(
+                io.field(HeardNode::incarnation, ReplicationFields.INCARNATION),
+                io.int64(HeardNode::agoMillis));
+    }
+
+    private static PieceRequest pieceRequest(Fields<PieceRequest> io) {
+        return new PieceRequest(
+                io.field(PieceRequest::seen, ReplicationFields.VERSIONS),
+                io.int64(PieceRequest::copy),
+                io.int32(PieceRequest::from));
+    }
+
+    private static Piece piece(Fields<Piece> io) {
+        return new Piece(
+                io.int64(Piece::copy),
+                io.optional(Piece::next, Format.INT32),
+                io.field(Piece::versions, ReplicationFields.VERSIONS),
+                io.list(Piece::entries, ReplicationFields.ENTRY),
+                io.list(
+                        Piece::known,
+                        Format.of(ReplicationFields::writeId, ReplicationFields::writeId)),
+                io.int64(Piece::order));
     }
 }

@@ -12,6 +12,7 @@ import dev.pharos.server.cluster.replication.ReplicationMessages.PieceRequest;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import dev.pharos.server.spi.naming.EphemeralReplica;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -137,16 +138,14 @@ final class StateTransfer {
                             + " pieces";
             return CompletableFuture.failedStage(new IllegalStateException(reason));
         }
-        byte[] message =
-                ReplicationMessages.of(
-                        Kind.STATE_PIECE, out -> ReplicationMessages.pieceRequest(out, request));
+        byte[] message = Kind.STATE_PIECE.message(ReplicationMessages.PIECE_REQUEST, request);
         return network.request(peer, Topic.REPLICATION, message, TIMEOUT)
                 .thenCompose(answer -> receive(peer, answer, received, pieces));
     }
 
     private CompletionStage<ReplicaState> receive(
             NodeId peer, byte[] answer, ReceivedState all, int pieces) {
-        Piece piece = ReplicationMessages.read(answer, ReplicationMessages::piece);
+        Piece piece = ReplicationMessages.PIECE.decode(ByteBuffer.wrap(answer));
         all.entries().addAll(piece.entries());
         all.known().addAll(piece.known());
         if (piece.next().isEmpty()) {

@@ -90,11 +90,10 @@ final class WriteBroadcaster {
 
     private void send(List<Delta> writes) {
         byte[] message =
-                ReplicationMessages.of(
-                        Kind.WRITES,
+                Kind.WRITES.message(
                         out -> {
                             out.int64(refMillis.getAsLong());
-                            ReplicationMessages.writes(out, writes);
+                            ReplicationFields.WRITES.write(out, writes);
                         });
         peers.forEach(peer -> network.send(peer, Topic.REPLICATION, message));
     }

@@ -1,20 +1,27 @@
 package dev.pharos.server.cluster.report;
 
-import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.ConfigFields;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.spi.finding.Statement;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Writes and reads the findings that a node shares in its {@link NodeReport}. */
 final class FindingFields {
+    private static final Format<Resource> RESOURCE =
+            io ->
+                    new Resource(
+                            io.field(Resource::namespace, ConfigFields.NAMESPACE),
+                            io.text(Resource::group),
+                            io.text(Resource::name));
+
     private FindingFields() {}
 
     static void write(ByteWriter out, Finding finding) {
@@ -23,7 +30,7 @@ final class FindingFields {
         out.optional(
                 finding.restriction(),
                 (_, names) -> {
-                    out.each(names.resources(), FindingFields::writeResource);
+                    out.each(names.resources(), RESOURCE::write);
                     writeTexts(out, names.forOthers());
                 });
     }
@@ -34,8 +41,7 @@ final class FindingFields {
                 in.optional(ByteReader::int64)
                         .map(millis -> plain.withSince(Instant.ofEpochMilli(millis)))
                         .orElse(plain);
-        return in.optional(_ -> dated.naming(in.each(FindingFields::readResource), readTexts(in)))
-                .orElse(dated);
+        return in.optional(_ -> dated.naming(in.each(RESOURCE::read), readTexts(in))).orElse(dated);
     }
 
     private static void writeTexts(ByteWriter out, Finding finding) {
@@ -53,14 +59,8 @@ final class FindingFields {
 
     /** A kind that only a newer release knows keeps its texts, and gets a general code. */
     private static Finding readTexts(ByteReader in) {
-        String name = in.text();
-        FindingKind kind =
-                Stream.of(FindingKind.values())
-                        .filter(one -> one.name().equals(name))
-                        .findFirst()
-                        .orElse(FindingKind.NODE_IN_TROUBLE);
         return new Finding(
-                kind,
+                in.constantOr(FindingKind.NODE_IN_TROUBLE),
                 phrase(in),
                 new Statement(phrase(in), phrase(in)),
                 new Statement(phrase(in), phrase(in)),
@@ -70,15 +70,5 @@ final class FindingFields {
 
     private static Phrase phrase(ByteReader in) {
         return Phrase.decode(in.text());
-    }
-
-    private static void writeResource(ByteWriter out, Resource resource) {
-        out.text(resource.namespace().id());
-        out.text(resource.group());
-        out.text(resource.name());
-    }
-
-    private static Resource readResource(ByteReader in) {
-        return new Resource(Namespace.ofId(in.text()), in.text(), in.text());
     }
 }

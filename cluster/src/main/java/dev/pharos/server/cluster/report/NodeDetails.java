@@ -1,8 +1,7 @@
 package dev.pharos.server.cluster.report;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.cluster.codec.ByteReader;
-import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.util.List;
@@ -38,14 +37,11 @@ public record NodeDetails(
         return new NodeDetails(store, isServing, grpcUnreached, shared);
     }
 
-    static void write(ByteWriter out, NodeDetails details) {
-        details.store.write(out);
-        out.flag(details.isServing);
-        out.each(details.grpcUnreached, NamingFields::node);
-    }
-
-    static NodeDetails read(ByteReader in) {
+    static NodeDetails fields(Fields<NodeDetails> io) {
         return new NodeDetails(
-                StoreReport.read(in), in.flag(), in.each(NamingFields::node), Optional.empty());
+                io.field(NodeDetails::store, StoreReport::fields),
+                io.flag(NodeDetails::isServing),
+                io.list(NodeDetails::grpcUnreached, NamingFields.NODE),
+                Optional.empty());
     }
 }

@@ -6,6 +6,8 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.Fields;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.RaftRole;
@@ -15,7 +17,6 @@ import dev.pharos.server.spi.log.StateMemoryLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The status that each node regularly sends to the other nodes. Facts that never change are in the
@@ -51,6 +52,9 @@ public record NodeReport(
         Optional<Long> sentAtMillis,
         Optional<NodeDetails> details) {
     private static final int VERSION = 1;
+    private static final Format<RaftStatus> STATUS = NodeReport::raftStatus;
+    private static final Format<StateMemoryLimits> MEMORY = NodeReport::memoryLimits;
+    private static final Format<NodeDetails> DETAILS = NodeDetails::fields;
 
     public NodeReport {
         voters = List.copyOf(voters);
@@ -160,36 +164,20 @@ public record NodeReport(
         out.text(source);
         out.flag(empty);
         out.optional(excluded, (o, nodes) -> o.text(nodes.toString()));
-        out.optional(status, NodeReport::write);
-        out.each(voters, NamingFields::node);
-        out.optional(memory, NodeReport::write);
+        out.optional(status, STATUS::write);
+        out.each(voters, NamingFields.NODE::write);
+        out.optional(memory, MEMORY::write);
         out.int32(level);
         out.text(trouble.kind().name());
         out.text(trouble.text().english());
         out.optional(sentAtMillis, ByteWriter::int64);
-        out.optional(details, NodeDetails::write);
+        out.optional(details, DETAILS::write);
         out.text(trouble.text().chinese());
         out.optional(
                 details.flatMap(NodeDetails::findings),
                 (_, all) -> out.each(all, FindingFields::write));
         out.text(trouble.text().encode());
         return out.toBytes();
-    }
-
-    private static void write(ByteWriter out, RaftStatus status) {
-        out.text(status.role().name());
-        out.int64(status.term());
-        out.optional(status.votedFor(), NamingFields::node);
-        out.optional(status.leader(), NamingFields::node);
-        out.int64(status.applied());
-        out.int64(status.electionDue().toMillis());
-        out.int64(status.heartbeatDue().toMillis());
-    }
-
-    private static void write(ByteWriter out, StateMemoryLimits memory) {
-        out.int64(memory.configs());
-        out.int64(memory.history());
-        out.int64(memory.naming());
     }
 
     /**
@@ -214,13 +202,13 @@ public record NodeReport(
                         in.text(),
                         in.flag(),
                         in.optional(list -> nodes(list.text(), Optional.empty())),
-                        in.optional(NodeReport::raftStatus),
-                        in.each(NamingFields::node),
-                        in.hasMore() ? in.optional(NodeReport::memory) : Optional.empty(),
+                        in.optional(STATUS::read),
+                        in.each(NamingFields.NODE::read),
+                        in.hasMore() ? in.optional(MEMORY::read) : Optional.empty(),
                         in.hasMore() ? in.int32() : FeatureLevel.FIRST.number(),
                         in.hasMore() ? trouble(in) : NodeTrouble.NONE,
                         in.hasMore() ? in.optional(ByteReader::int64) : Optional.empty(),
-                        in.hasMore() ? in.optional(NodeDetails::read) : Optional.empty());
+                        in.hasMore() ? in.optional(DETAILS::read) : Optional.empty());
         // These fields come last, because older releases do not send them.
         if (in.hasMore()) {
             NodeTrouble english = report.trouble();
@@ -248,13 +236,7 @@ public record NodeReport(
      * release is treated as the most serious kind.
      */
     private static NodeTrouble trouble(ByteReader in) {
-        String name = in.text();
-        NodeTrouble.Kind kind =
-                Stream.of(NodeTrouble.Kind.values())
-                        .filter(one -> one.name().equals(name))
-                        .findFirst()
-                        .orElse(NodeTrouble.Kind.LOG);
-        return new NodeTrouble(kind, ForeignText.of(in.text()));
+        return new NodeTrouble(in.constantOr(NodeTrouble.Kind.LOG), ForeignText.of(in.text()));
     }
 
     private static SeedNodes nodes(String text, Optional<SeedNodes> last) {
@@ -262,18 +244,21 @@ public record NodeReport(
                 .orElseGet(() -> SeedNodes.parse(text, "a report", 0));
     }
 
-    private static StateMemoryLimits memory(ByteReader in) {
-        return new StateMemoryLimits(in.int64(), in.int64(), in.int64());
+    private static StateMemoryLimits memoryLimits(Fields<StateMemoryLimits> io) {
+        return new StateMemoryLimits(
+                io.int64(StateMemoryLimits::configs),
+                io.int64(StateMemoryLimits::history),
+                io.int64(StateMemoryLimits::naming));
     }
 
-    private static RaftStatus raftStatus(ByteReader in) {
+    private static RaftStatus raftStatus(Fields<RaftStatus> io) {
         return new RaftStatus(
-                in.constant(RaftRole.class),
-                in.int64(),
-                in.optional(NamingFields::node),
-                in.optional(NamingFields::node),
-                in.int64(),
-                Duration.ofMillis(in.int64()),
-                Duration.ofMillis(in.int64()));
+                io.constant(RaftStatus::role, RaftRole.class),
+                io.int64(RaftStatus::term),
+                io.optional(RaftStatus::votedFor, NamingFields.NODE),
+                io.optional(RaftStatus::leader, NamingFields.NODE),
+                io.int64(RaftStatus::applied),
+                io.field(RaftStatus::electionDue, Format.MILLIS),
+                io.field(RaftStatus::heartbeatDue, Format.MILLIS));
     }
 }

@@ -1,11 +1,10 @@
 package dev.pharos.server.cluster.report;
 
-import dev.pharos.server.cluster.codec.ByteReader;
-import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.Fields;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.report.StoreMark.Standing;
 import dev.pharos.server.spi.store.ClusterStore.Position;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /**
  * A member's report to the other members about its configuration store.
@@ -21,40 +20,30 @@ public record StoreReport(StoreMark mark, boolean isRefused, Position position, 
         return new StoreReport(mark, isRefused, Position.start(position.databaseId()), isLive);
     }
 
-    void write(ByteWriter out) {
-        out.text(mark.standing().name());
-        out.text(mark.address());
-        out.flag(isRefused);
-        out.int64(position.databaseId());
-        out.int64(position.revision());
-        out.optional(position.operation(), StoreReport::write);
-        out.flag(isLive);
-    }
-
-    private static void write(ByteWriter out, UUID operation) {
-        out.int64(operation.getMostSignificantBits());
-        out.int64(operation.getLeastSignificantBits());
-    }
-
-    static StoreReport read(ByteReader in) {
+    static StoreReport fields(Fields<StoreReport> io) {
         return new StoreReport(
-                new StoreMark(standing(in.text()), in.text()),
-                in.flag(),
-                new Position(
-                        in.int64(),
-                        in.int64(),
-                        in.optional(id -> new UUID(id.int64(), id.int64()))),
-                in.flag());
+                io.field(StoreReport::mark, StoreReport::markFields),
+                io.flag(StoreReport::isRefused),
+                io.field(StoreReport::position, StoreReport::positionFields),
+                io.flag(StoreReport::isLive));
     }
 
-    /**
-     * Parses the name of a {@link Standing}. An unknown name from a newer release is treated as
-     * "not confirmed".
-     */
-    private static Standing standing(String name) {
-        return Stream.of(Standing.values())
-                .filter(one -> one.name().equals(name))
-                .findFirst()
-                .orElse(Standing.NONE);
+    /** An unknown {@link Standing} from a newer release is treated as "not confirmed". */
+    private static StoreMark markFields(Fields<StoreMark> io) {
+        Format<Standing> standing =
+                Format.of((out, one) -> out.text(one.name()), in -> in.constantOr(Standing.NONE));
+        return new StoreMark(io.field(StoreMark::standing, standing), io.text(StoreMark::address));
+    }
+
+    private static Position positionFields(Fields<Position> io) {
+        return new Position(
+                io.int64(Position::databaseId),
+                io.int64(Position::revision),
+                io.optional(Position::operation, StoreReport::uuid));
+    }
+
+    private static UUID uuid(Fields<UUID> io) {
+        return new UUID(
+                io.int64(UUID::getMostSignificantBits), io.int64(UUID::getLeastSignificantBits));
     }
 }

@@ -61,9 +61,9 @@ final class ClusterSecret {
         ByteWriter signed = new ByteWriter();
         signed.text(by.name());
         signed.text(transcript.dialling());
-        transcript.dialler().write(signed);
+        Handshake.FORMAT.write(signed, transcript.dialler());
         signed.text(transcript.answering());
-        transcript.answerer().write(signed);
+        Handshake.FORMAT.write(signed, transcript.answerer());
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(now.get().getBytes(UTF_8), ALGORITHM));

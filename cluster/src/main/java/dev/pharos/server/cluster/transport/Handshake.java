@@ -1,8 +1,8 @@
 package dev.pharos.server.cluster.transport;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.cluster.codec.ByteReader;
-import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.Fields;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.spi.NodeAddress;
 import java.util.Optional;
@@ -22,6 +22,8 @@ public record Handshake(
         NodeAddress address,
         int grpcPort,
         int peerPort) {
+    static final Format<Handshake> FORMAT = Handshake::fields;
+
     /** Returns a copy of this handshake with the given cluster id. */
     Handshake withCluster(String clusterId) {
         return new Handshake(id, boot, Optional.of(clusterId), address, grpcPort, peerPort);
@@ -48,22 +50,13 @@ public record Handshake(
         return cluster.isPresent() && other.cluster.isPresent() && !cluster.equals(other.cluster);
     }
 
-    void write(ByteWriter out) {
-        out.text(id.value());
-        out.int64(boot);
-        out.optional(cluster, ByteWriter::text);
-        NamingFields.nodeAddress(out, address);
-        out.int32(grpcPort);
-        out.int32(peerPort);
-    }
-
-    static Handshake read(ByteReader in) {
+    private static Handshake fields(Fields<Handshake> io) {
         return new Handshake(
-                new NodeId(in.text()),
-                in.int64(),
-                in.optional(ByteReader::text),
-                NamingFields.nodeAddress(in),
-                in.int32(),
-                in.int32());
+                io.field(Handshake::id, NamingFields.NODE),
+                io.int64(Handshake::boot),
+                io.optional(Handshake::cluster, Format.TEXT),
+                io.field(Handshake::address, NamingFields.NODE_ADDRESS),
+                io.int32(Handshake::grpcPort),
+                io.int32(Handshake::peerPort));
     }
 }

@@ -160,7 +160,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             return;
         }
         String theirs = in.text();
-        Handshake handshake = Handshake.read(in);
+        Handshake handshake = Handshake.FORMAT.read(in);
         Optional<Phrase> refusal =
                 admission.refusal(handshake, (InetSocketAddress) channel.remoteAddress());
         if (refusal.isPresent()) {
@@ -177,7 +177,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
                         out -> {
                             out.int32(PeerFrame.VERSION);
                             out.text(nonce);
-                            self.write(out);
+                            Handshake.FORMAT.write(out, self);
                             out.text(
                                     peerContext.secret().proof(PeerFrame.Kind.WELCOME, transcript));
                         }));
@@ -274,7 +274,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
                         PeerFrame.Kind.REFUSE,
                         out -> {
                             out.text(reason.english());
-                            out.optional(Optional.of(admission.self()), (o, self) -> self.write(o));
+                            out.optional(Optional.of(admission.self()), Handshake.FORMAT::write);
                             // Release 0.4.0 stops reading here.
                             out.text(reason.encodeFlat());
                         });

@@ -87,7 +87,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
                         out -> {
                             out.int32(PeerFrame.VERSION);
                             out.text(nonce);
-                            self.write(out);
+                            Handshake.FORMAT.write(out, self);
                         }));
         check();
     }
@@ -125,7 +125,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             return;
         }
         String theirs = in.text();
-        Handshake handshake = Handshake.read(in);
+        Handshake handshake = Handshake.FORMAT.read(in);
         String proof = in.text();
         connector.updateHandshake(handshake);
         ClusterSecret.Transcript transcript =
@@ -169,7 +169,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     private void handleRefusal(ByteReader in) {
         String reason = in.text();
-        in.optional(Handshake::read).ifPresent(connector::updateHandshake);
+        in.optional(Handshake.FORMAT::read).ifPresent(connector::updateHandshake);
         end(
                 PeerProblem.ofRefusal(
                         reason, in.hasMore() ? Phrase.decodeFlat(in.text()) : Phrase.EMPTY));

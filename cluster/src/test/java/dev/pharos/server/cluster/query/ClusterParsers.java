@@ -8,6 +8,7 @@ import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.CodecParsers;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.membership.ClusterStateFile;
 import dev.pharos.server.cluster.report.NodeReport;
 import dev.pharos.server.fixtures.Parser;
@@ -81,8 +82,8 @@ public final class ClusterParsers {
     private static Parser queries() {
         List<Function<ByteReader, ?>> readers = new ArrayList<>();
         for (ClientQuery<?, ?> query : ClientQuery.ALL) {
-            readers.add(query.wire().question().read());
-            readers.add(query.wire().answer().read());
+            readers.add(query.wire().question()::read);
+            readers.add(query.wire().answer()::read);
         }
         Consumer<ByteWriter> sample =
                 out -> {
@@ -94,7 +95,7 @@ public final class ClusterParsers {
         List<Consumer<ByteWriter>> samples =
                 new ArrayList<>(Collections.nCopies(readers.size(), sample));
         samples.set(
-                readers.indexOf(ClientQuery.ALL_LISTENERS.wire().answer().read()),
+                2 * ClientQuery.ALL.indexOf(ClientQuery.ALL_LISTENERS) + 1,
                 out -> {
                     out.int32(1);
                     for (int i = 0; i < 9; i++) {
@@ -121,12 +122,14 @@ public final class ClusterParsers {
                         new EventReason.ProbablyNoHeartbeat(NODE),
                         EventReason.Plain.HEARTBEAT)) {
             InstanceEvent event = new InstanceEvent(1, address, InstanceEvent.Kind.REMOVED, reason);
-            readers.add(in -> InstanceRecordFields.event(in, 0));
-            samples.add(out -> InstanceRecordFields.event(out, event));
+            Format<InstanceEvent> format = io -> InstanceRecordFields.event(io, 0);
+            readers.add(format::read);
+            samples.add(out -> format.write(out, event));
         }
         var contact = new InstanceRecords.Contact(address, Optional.of(1L), Optional.of(check));
-        readers.add(in -> InstanceRecordFields.contact(in, 0));
-        samples.add(out -> InstanceRecordFields.contact(out, contact));
+        Format<InstanceRecords.Contact> format = io -> InstanceRecordFields.contact(io, 0);
+        readers.add(format::read);
+        samples.add(out -> format.write(out, contact));
         return CodecParsers.ofFields("instance-records", readers, samples);
     }
 }

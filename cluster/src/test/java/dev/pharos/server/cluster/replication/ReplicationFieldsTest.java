@@ -20,10 +20,14 @@ final class ReplicationFieldsTest {
     @Test
     void readsWhatItWrote() {
         var state = EphemeralSnapshotFileTest.SOME.state();
-        assertThat(copy(state.versions(), ReplicationFields::versions, ReplicationFields::versions))
+        assertThat(
+                        copy(
+                                state.versions(),
+                                ReplicationFields.VERSIONS::write,
+                                ReplicationFields.VERSIONS::read))
                 .isEqualTo(state.versions());
         Digest digest = new Digest(state.versions(), -5);
-        assertThat(copy(digest, ReplicationFields::digest, ReplicationFields::digest))
+        assertThat(copy(digest, ReplicationFields.DIGEST::write, ReplicationFields.DIGEST::read))
                 .isEqualTo(digest);
         for (ReplicatedEntry entry : state.entries()) {
             Delta put = new Delta.Put(entry);

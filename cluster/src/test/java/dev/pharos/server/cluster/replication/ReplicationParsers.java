@@ -58,11 +58,11 @@ public final class ReplicationParsers {
     private static Parser messages() {
         List<Function<ByteReader, ?>> readers =
                 List.of(
-                        ReplicationMessages::writes,
-                        ReplicationMessages::keys,
-                        ReplicationMessages::report,
-                        ReplicationMessages::pieceRequest,
-                        ReplicationMessages::piece,
+                        ReplicationFields.WRITES::read,
+                        ReplicationMessages.KEYS::read,
+                        ReplicationMessages.REPORT::read,
+                        ReplicationMessages.PIECE_REQUEST::read,
+                        ReplicationMessages.PIECE::read,
                         in -> ReplicationMessages.command(in, 0),
                         in -> ReplicationMessages.command(in, 0));
         VersionVector versions = STATE.versions();
@@ -70,10 +70,10 @@ public final class ReplicationParsers {
         List<Instance> instances = ENTRY.value().registration().instances();
         List<Consumer<ByteWriter>> writers =
                 List.of(
-                        out -> ReplicationMessages.writes(out, WRITES),
-                        out -> ReplicationMessages.keys(out, List.of(key)),
+                        out -> ReplicationFields.WRITES.write(out, WRITES),
+                        out -> ReplicationMessages.KEYS.write(out, List.of(key)),
                         out ->
-                                ReplicationMessages.report(
+                                ReplicationMessages.REPORT.write(
                                         out,
                                         new Report(
                                                 NODE,
@@ -82,10 +82,10 @@ public final class ReplicationParsers {
                                                 6,
                                                 List.of(new HeardNode(NODE, 7)))),
                         out ->
-                                ReplicationMessages.pieceRequest(
+                                ReplicationMessages.PIECE_REQUEST.write(
                                         out, new PieceRequest(versions, 1, 2)),
                         out ->
-                                ReplicationMessages.piece(
+                                ReplicationMessages.PIECE.write(
                                         out,
                                         new Piece(
                                                 1,

@@ -363,7 +363,7 @@ final class PeerConnectionsTest {
                         out -> {
                             out.int32(PeerFrame.VERSION);
                             out.text("a number");
-                            greeting(id, 2, Optional.empty()).write(out);
+                            Handshake.FORMAT.write(out, greeting(id, 2, Optional.empty()));
                         }));
     }
 

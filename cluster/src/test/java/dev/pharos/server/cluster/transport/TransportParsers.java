@@ -29,7 +29,7 @@ public final class TransportParsers {
         EmbeddedChannel channel = new EmbeddedChannel(new PeerFrameCodec());
         ByteArrayOutputStream sample = new ByteArrayOutputStream();
         channel.writeOutbound(
-                PeerFrame.of(PeerFrame.Kind.HELLO, handshake::write),
+                PeerFrame.of(PeerFrame.Kind.HELLO, out -> Handshake.FORMAT.write(out, handshake)),
                 PeerFrame.of(PeerFrame.Kind.PING));
         for (Object frame : channel.outboundMessages()) {
             sample.writeBytes(ByteBufUtil.getBytes((ByteBuf) frame));
@@ -49,7 +49,7 @@ public final class TransportParsers {
         channel.finish();
         for (Object message : channel.inboundMessages()) {
             if (message instanceof PeerFrame frame && frame.kind == PeerFrame.Kind.HELLO) {
-                var _ = Handshake.read(frame.fields());
+                var _ = Handshake.FORMAT.read(frame.fields());
             }
         }
     }

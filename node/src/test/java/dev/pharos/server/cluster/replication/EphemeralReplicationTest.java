@@ -277,14 +277,13 @@ final class EphemeralReplicationTest {
             if (kind.equals(Optional.of(ReplicationMessages.Kind.STATE_PIECE))) {
                 return givesState
                         ? CompletableFuture.completedStage(
-                                ReplicationMessages.answer(ReplicationMessages::piece, NOTHING))
+                                ReplicationMessages.PIECE.encode(NOTHING))
                         : CompletableFuture.failedStage(new IllegalStateException("away"));
             }
             ReplicationMessages.Report report =
                     new ReplicationMessages.Report(
                             new NodeIncarnation(peer, 1), reachesBack, SAME, 2, heardNodes);
-            return CompletableFuture.completedStage(
-                    ReplicationMessages.answer(ReplicationMessages::report, report));
+            return CompletableFuture.completedStage(ReplicationMessages.REPORT.encode(report));
         }
 
         @Override

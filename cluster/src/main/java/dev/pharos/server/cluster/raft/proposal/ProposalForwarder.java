@@ -112,7 +112,7 @@ public final class ProposalForwarder implements PeerNetwork.MessageHandler {
         }
         long term = bytes.getLong();
         try {
-            var _ = CommandBatchCodec.batch(bytes, subjects);
+            var _ = CommandBatchCodec.batch(bytes, null, subjects);
         } catch (RuntimeException e) { // Bad data from a peer can cause any kind of exception.
             done.accept(
                     refused("the leader cannot read the forwarded log entry: " + e.getMessage()));

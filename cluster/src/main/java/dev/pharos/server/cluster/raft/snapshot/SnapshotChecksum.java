@@ -3,11 +3,11 @@ package dev.pharos.server.cluster.raft.snapshot;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
+import dev.pharos.server.cluster.codec.Fields;
+import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ public record SnapshotChecksum(long index, long term, int checksum) {
     private static final ChecksummedFile.Kind KIND =
             new ChecksummedFile.Kind(
                     new Phrase("snapshot checksum file"), 0x504841524f53534cL, 1); // "PHAROSSL"
-    private static final int BYTES = 2 * Long.BYTES + Integer.BYTES;
+    private static final Format<SnapshotChecksum> FORMAT = SnapshotChecksum::fields;
 
     /** Creates the checksum of the metadata file in this folder. */
     static SnapshotChecksum of(Path folder, SnapshotMeta meta) throws IOException {
@@ -54,7 +54,7 @@ public record SnapshotChecksum(long index, long term, int checksum) {
             throw new PhrasedException(new Phrase("{file} is missing").with("file", file));
         }
         List<SnapshotChecksum> checksums = new ArrayList<>();
-        new ChecksummedFile(file, KIND).read(part -> checksums.add(decode(part)));
+        new ChecksummedFile(file, KIND).read(part -> checksums.add(FORMAT.decode(part)));
         if (checksums.size() != 1) {
             throw new PhrasedException(
                     new Phrase("{file} is damaged: it has {count} parts")
@@ -64,18 +64,16 @@ public record SnapshotChecksum(long index, long term, int checksum) {
         return checksums.getFirst();
     }
 
-    private static SnapshotChecksum decode(ByteBuffer part) {
-        ByteReader reader = new ByteReader(part);
-        SnapshotChecksum snapshotChecksum =
-                new SnapshotChecksum(reader.int64(), reader.int64(), reader.int32());
-        reader.end();
-        return snapshotChecksum;
-    }
-
     /** Writes the checksum file. The caller must sync it to disk. */
     public void write(Path folder) throws IOException {
-        byte[] part =
-                ByteBuffer.allocate(BYTES).putLong(index).putLong(term).putInt(checksum).array();
-        new ChecksummedFile(folder.resolve(FILE), KIND).write(parts -> parts.accept(part));
+        new ChecksummedFile(folder.resolve(FILE), KIND)
+                .write(parts -> parts.accept(FORMAT.encode(this)));
+    }
+
+    private static SnapshotChecksum fields(Fields<SnapshotChecksum> io) {
+        return new SnapshotChecksum(
+                io.int64(SnapshotChecksum::index),
+                io.int64(SnapshotChecksum::term),
+                io.int32(one -> one.checksum));
     }
 }
