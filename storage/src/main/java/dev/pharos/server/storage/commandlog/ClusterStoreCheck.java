@@ -6,7 +6,7 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.store.ClusterStore;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.DatabaseIdentity;
-import dev.pharos.server.storage.changelog.SchemaMigrations;
+import dev.pharos.server.storage.changelog.OwnTables;
 import dev.pharos.server.storage.connection.ReloadRefusedException;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
@@ -47,7 +47,7 @@ final class ClusterStoreCheck {
      */
     void require(Session session, TableColumns columns, Supplier<ConfigState.Snapshot> served)
             throws SQLException {
-        boolean hasOurTables = SchemaMigrations.hasRun(session, columns);
+        boolean hasOurTables = OwnTables.hasRun(session, columns);
         ClusterStore.Database<SQLException> database =
                 position -> hasOurTables && contains(session, position);
         compare(database);

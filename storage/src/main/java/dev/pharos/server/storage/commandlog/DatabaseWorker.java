@@ -16,7 +16,7 @@ import dev.pharos.server.storage.DatabaseStore.Dependencies;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.DatabaseIdentity;
-import dev.pharos.server.storage.changelog.SchemaMigrations;
+import dev.pharos.server.storage.changelog.OwnTables;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.ReloadRefusedException;
 import dev.pharos.server.storage.connection.Session;
@@ -376,7 +376,7 @@ final class DatabaseWorker {
             storeCheck.require(session, columns, applier::served);
         }
         tables.require(session, columns, connector.place());
-        SchemaMigrations.create(session, columns);
+        OwnTables.create(session, columns);
         changes.endHangingWriter(session);
         session.commit();
         if ((connector.hasOthers() && applier.isCurrent()) || isBehind(session)) {

@@ -4,7 +4,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.storage.changelog.SchemaMigrations;
+import dev.pharos.server.storage.changelog.OwnTables;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.SqlErrors;
@@ -42,7 +42,7 @@ record TableCheck(ChangeApplier applier, ReloadGuard guard, boolean isOpenByDefa
             }
         } else if (lack.isPresent()) {
             throw SqlErrors.incomplete(new Phrase("it {lack}").with("lack", lack.get()));
-        } else if (!SchemaMigrations.hasRun(session, columns)) {
+        } else if (!OwnTables.hasRun(session, columns)) {
             throw guard.holdReplaced(applier.served());
         }
     }

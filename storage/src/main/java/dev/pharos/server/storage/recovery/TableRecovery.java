@@ -12,7 +12,7 @@ import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.RestorePolicy;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.DatabaseIdentity;
-import dev.pharos.server.storage.changelog.SchemaMigrations;
+import dev.pharos.server.storage.changelog.OwnTables;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
@@ -95,7 +95,7 @@ public record TableRecovery(
                 throw SqlErrors.incomplete(
                         new Phrase("it {lack}").with("lack", columns.lack().get()));
             }
-            SchemaMigrations.create(session, columns);
+            OwnTables.create(session, columns);
             changes.repair(session);
             session.commit();
             TableRewriter rewriter = new TableRewriter(session, changes);

@@ -5,7 +5,7 @@ import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.storage.DatabaseReport;
 import dev.pharos.server.storage.StorageSettings;
-import dev.pharos.server.storage.changelog.SchemaMigrations;
+import dev.pharos.server.storage.changelog.OwnTables;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
@@ -206,14 +206,14 @@ public final class DatabaseInspector {
                                 obstacles.add(
                                         stop.with("problem", new FindingException(one).phrase())));
         Optional<String> refuses = session.dialect().refusesCreation();
-        if (!SchemaMigrations.isComplete(session, columns)
+        if (!OwnTables.isComplete(session, columns)
                 && refuses.isPresent()
                 && session.hasRows(refuses.get())) {
             obstacles.add(
                     new Phrase(
                                     "stops, because the account may not create tables. Have an"
                                             + " administrator run: {sql}")
-                            .with("sql", SchemaMigrations.forAdministrator(session, 0)));
+                            .with("sql", OwnTables.forAdministrator(session, 0)));
         }
         Phrase refusal = new Phrase("refuses changes, because {reason}");
         Sequences.missingPrivileges(session)
@@ -251,7 +251,7 @@ public final class DatabaseInspector {
     }
 
     private static Phrase ofOwnTables(Session session, TableColumns columns) throws SQLException {
-        if (SchemaMigrations.isComplete(session, columns)) {
+        if (OwnTables.isComplete(session, columns)) {
             return new Phrase("uses the tables pharos_state and pharos_change as they are");
         }
         return new Phrase("adds the tables pharos_state and pharos_change, and changes no others");

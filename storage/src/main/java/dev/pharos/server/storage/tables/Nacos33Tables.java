@@ -2,7 +2,7 @@ package dev.pharos.server.storage.tables;
 
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.storage.changelog.SchemaMigrations;
+import dev.pharos.server.storage.changelog.OwnTables;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import java.sql.SQLException;
@@ -77,7 +77,7 @@ public record Nacos33Tables(Session session, TableColumns columns, boolean isOpe
      * node has used the database before.
      */
     public List<Finding> obstacles() throws SQLException {
-        return sign().isEmpty() || SchemaMigrations.hasRun(session, columns)
+        return sign().isEmpty() || OwnTables.hasRun(session, columns)
                 ? List.of()
                 : find(_ -> "NOT " + PublicTenant.MIRROR_OF_PUBLIC);
     }

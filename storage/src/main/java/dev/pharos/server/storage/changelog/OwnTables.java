@@ -16,7 +16,7 @@ import java.util.function.Function;
  * Creates and upgrades Pharos' own tables with numbered scripts, each of which runs once. It never
  * changes Nacos' tables.
  */
-public final class SchemaMigrations {
+public final class OwnTables {
     private static final String LOCK = "pharos tables";
 
     /**
@@ -33,7 +33,7 @@ public final class SchemaMigrations {
                                             "pharos_state (id, script, revision) VALUES (1, 1,"
                                                     + " 0)")));
 
-    private SchemaMigrations() {}
+    private OwnTables() {}
 
     /**
      * Runs the scripts that have not run yet.
