@@ -38,13 +38,4 @@ public record StorageSettings(
         databases = List.copyOf(databases);
         pool = Map.copyOf(pool);
     }
-
-    public StorageSettings(
-            List<Database> databases,
-            Map<String, String> pool,
-            Duration writeTimeout,
-            int waitingMax,
-            long waitingBytesMax) {
-        this(databases, pool, writeTimeout, waitingMax, waitingBytesMax, POLL, false);
-    }
 }

@@ -62,7 +62,9 @@ public final class DatabaseLogs {
                 Map.of(),
                 Duration.ofSeconds(10),
                 1024,
-                1 << 20);
+                1 << 20,
+                StorageSettings.POLL,
+                false);
     }
 
     /** The log of a test ends with its server. */

@@ -236,7 +236,9 @@ final class DatabaseAwayTest {
                         right.pool(),
                         right.writeTimeout(),
                         right.waitingMax(),
-                        right.waitingBytesMax());
+                        right.waitingBytesMax(),
+                        StorageSettings.POLL,
+                        false);
         try (StorageNode node = StorageNode.start(wrong)) {
             String reason = kind.choose("Access denied for user", "password authentication failed");
             await().until(() -> refusal(node).message().contains(reason));
@@ -264,7 +266,9 @@ final class DatabaseAwayTest {
                 direct.pool(),
                 writeTimeout,
                 direct.waitingMax(),
-                direct.waitingBytesMax());
+                direct.waitingBytesMax(),
+                StorageSettings.POLL,
+                false);
     }
 
     @Test

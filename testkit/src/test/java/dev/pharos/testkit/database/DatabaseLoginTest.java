@@ -49,7 +49,13 @@ final class DatabaseLoginTest {
                 new StorageSettings.Database(server.url("nacos") + parameters, user, password);
         return DatabaseInspector.inspect(
                         new StorageSettings(
-                                List.of(database), Map.of(), Duration.ofSeconds(10), 1, 1))
+                                List.of(database),
+                                Map.of(),
+                                Duration.ofSeconds(10),
+                                1,
+                                1,
+                                StorageSettings.POLL,
+                                false))
                 .place();
     }
 

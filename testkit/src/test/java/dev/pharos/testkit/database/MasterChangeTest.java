@@ -88,7 +88,9 @@ final class MasterChangeTest {
                 one.pool(),
                 one.writeTimeout(),
                 one.waitingMax(),
-                one.waitingBytesMax());
+                one.waitingBytesMax(),
+                StorageSettings.POLL,
+                false);
     }
 
     private static void publish(StorageNode node, String dataId, String text) throws Exception {
@@ -128,7 +130,9 @@ final class MasterChangeTest {
                 Map.of(),
                 SOON,
                 4096,
-                64 << 20);
+                64 << 20,
+                StorageSettings.POLL,
+                false);
     }
 
     @Test

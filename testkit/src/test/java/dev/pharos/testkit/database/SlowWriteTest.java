@@ -101,7 +101,13 @@ final class SlowWriteTest {
         StorageSettings usual = StorageNode.settings(server, DatabaseServer.USER);
         StorageSettings hurried =
                 new StorageSettings(
-                        usual.databases(), usual.pool(), Duration.ofMillis(1500), 10, 1 << 20);
+                        usual.databases(),
+                        usual.pool(),
+                        Duration.ofMillis(1500),
+                        10,
+                        1 << 20,
+                        StorageSettings.POLL,
+                        false);
         try (StorageNode node = StorageNode.start(hurried);
                 Connection other = server.connect("nacos");
                 Statement statement = other.createStatement()) {

@@ -120,7 +120,9 @@ final class StorageNode implements AutoCloseable {
                 Map.of(),
                 SOON,
                 4096,
-                64 << 20);
+                64 << 20,
+                StorageSettings.POLL,
+                false);
     }
 
     ConfigStateMachine configs() {

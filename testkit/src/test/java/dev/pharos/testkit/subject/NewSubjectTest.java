@@ -238,6 +238,12 @@ final class NewSubjectTest {
                 .open(
                         disk,
                         new StorageSettings(
-                                List.of(database), Map.of(), Duration.ofMinutes(1), 1024, 1 << 20));
+                                List.of(database),
+                                Map.of(),
+                                Duration.ofMinutes(1),
+                                1024,
+                                1 << 20,
+                                StorageSettings.POLL,
+                                false));
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.Dialect;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -48,7 +48,7 @@ final class DatabaseStatusTest {
                 .contains("db.user", "db.password");
         assertThat(failWith(new SQLException("Connection refused", "08000", -1)).name())
                 .isEqualTo("database-unreachable");
-        assertThat(failWith(SqlErrors.readOnly(new MysqlDialect())).name())
+        assertThat(failWith(SqlErrors.readOnly(Dialect.MYSQL)).name())
                 .isEqualTo("database-unusable");
         assertThat(status.refusal().orElseThrow().message()).doesNotContain("reads");
 

@@ -180,8 +180,7 @@ public record ChangeLog(CommandCodec codec) {
      * transaction is rolled back.
      */
     public void endHangingWriter(Session session) throws SQLException {
-        Optional<String> query = session.dialect().endHangingSessions("pharos_state");
-        if (query.isPresent() && session.hasRows(query.get())) {
+        if (session.hasRows(session.dialect().endHangingSessions("pharos_state"))) {
             LOG.warn(
                     "ended the database session of another node, because that node has hung for 5 s"
                             + " while it blocked all writes");
@@ -198,7 +197,7 @@ public record ChangeLog(CommandCodec codec) {
                 transaction.run();
                 return;
             } catch (SQLException e) {
-                if (!SqlErrors.isLockTimeout(e) || attempt == LOCK_ATTEMPTS) {
+                if (!SqlErrors.LOCK_TIMEOUT.match(e) || attempt == LOCK_ATTEMPTS) {
                     throw e;
                 }
                 session.rollback();

@@ -10,40 +10,25 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /**
- * Creates and upgrades Pharos' own tables with numbered scripts, each of which runs once. It never
- * changes Nacos' tables.
+ * Creates Pharos' own tables. It never changes Nacos' tables. The column {@code script} of the
+ * first row in {@code pharos_state} has the version of the tables.
  */
 public final class OwnTables {
     private static final String LOCK = "pharos tables";
 
-    /**
-     * The statements of each script. They must be safe to repeat: if a node dies in the middle of a
-     * script, the next node runs the whole script again.
-     */
-    private static final List<Function<Dialect, List<String>>> SCRIPTS =
-            List.of(
-                    dialect ->
-                            List.of(
-                                    dialect.createChangeTable(),
-                                    dialect.createStateTable(),
-                                    dialect.insertIfAbsent(
-                                            "pharos_state (id, script, revision) VALUES (1, 1,"
-                                                    + " 0)")));
-
     private OwnTables() {}
 
     /**
-     * Runs the scripts that have not run yet.
+     * Creates the tables, unless they exist.
      *
      * @throws IOException if the account may not create tables; the message contains the statements
      *     for an administrator to run
      */
     public static void create(Session session, TableColumns columns)
             throws SQLException, IOException {
-        if (script(session, columns) >= SCRIPTS.size()) {
+        if (exist(session, columns)) {
             return;
         }
         session.requireWritable();
@@ -52,9 +37,8 @@ public final class OwnTables {
                     "another node is creating or upgrading the Pharos tables in the database");
         }
         try {
-            int done = (int) script(session, TableColumns.read(session));
-            for (int next = done; next < SCRIPTS.size(); next++) {
-                run(session, next);
+            if (!exist(session, TableColumns.read(session))) {
+                run(session);
             }
             session.commit();
         } finally {
@@ -63,30 +47,33 @@ public final class OwnTables {
     }
 
     /** Returns whether Pharos' tables exist, in any version. */
-    public static boolean hasRun(Session session, TableColumns columns) throws SQLException {
-        return script(session, columns) > 0;
+    public static boolean exist(Session session, TableColumns columns) throws SQLException {
+        return columns.has("pharos_state")
+                && columns.has("pharos_change")
+                && session.findNumber("SELECT script FROM pharos_state WHERE id = 1").orElse(0L)
+                        > 0;
     }
 
-    /** Returns whether all scripts have run. */
-    public static boolean isComplete(Session session, TableColumns columns) throws SQLException {
-        return script(session, columns) >= SCRIPTS.size();
+    /**
+     * Returns the statements that create the tables. They must be safe to repeat: if a node dies in
+     * the middle, the next node runs all of them again.
+     */
+    private static List<String> statements(Dialect dialect) {
+        return List.of(
+                dialect.createChangeTable(),
+                dialect.createStateTable(),
+                dialect.insertIfAbsent("pharos_state (id, script, revision) VALUES (1, 1, 0)"));
     }
 
-    private static long script(Session session, TableColumns columns) throws SQLException {
-        return columns.has("pharos_state") && columns.has("pharos_change")
-                ? session.findNumber("SELECT script FROM pharos_state WHERE id = 1").orElse(0L)
-                : 0;
-    }
+    private static void run(Session session) throws SQLException, IOException {
 
-    private static void run(Session session, int script) throws SQLException, IOException {
-        List<String> statements = SCRIPTS.get(script).apply(session.dialect());
         try {
-            for (String statement : statements) {
+            for (String statement : statements(session.dialect())) {
                 session.update(statement);
             }
-            session.update("UPDATE pharos_state SET script = ? WHERE id = 1", script + 1);
+            session.update("UPDATE pharos_state SET script = 1 WHERE id = 1");
         } catch (SQLException e) {
-            if (!SqlErrors.isDenied(e)) {
+            if (!SqlErrors.DENIED.match(e)) {
                 throw e;
             }
             throw new PhrasedException(
@@ -95,19 +82,17 @@ public final class OwnTables {
                                             + " the database: {reason}. Have an administrator run"
                                             + " these statements, and then try again: {statements}")
                             .with("reason", SqlErrors.phrase(e))
-                            .with("statements", forAdministrator(session, script)),
+                            .with("statements", forAdministrator(session)),
                     e);
         }
     }
 
     /**
-     * Returns the statements with which an administrator runs the scripts, beginning with {@code
-     * first}. They are on one line, because messages cannot have line breaks.
+     * Returns the statements with which an administrator creates the tables. They are on one line,
+     * because messages cannot have line breaks.
      */
-    public static String forAdministrator(Session session, int first) throws SQLException {
-        List<String> statements = new ArrayList<>();
-        SCRIPTS.subList(first, SCRIPTS.size())
-                .forEach(script -> statements.addAll(script.apply(session.dialect())));
+    public static String forAdministrator(Session session) throws SQLException {
+        List<String> statements = new ArrayList<>(statements(session.dialect()));
         statements.add(SafeguardTable.creation(session.dialect()));
         String tables = "pharos_change, pharos_state, pharos_safeguard";
         return String.join("; ", session.forAdministrator(statements, tables))

@@ -38,10 +38,6 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
             "CREATE TABLE IF NOT EXISTS pharos_safeguard (id bigint NOT NULL PRIMARY KEY, kind"
                     + " varchar(32) NOT NULL, namespace_id varchar(128) NOT NULL)";
 
-    private interface Work<T> {
-        T run(Session session) throws SQLException;
-    }
-
     static String creation(Dialect dialect) {
         return CREATE + dialect.textTableOptions();
     }
@@ -105,7 +101,7 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
         return session.hasRows(session.dialect().findTable("pharos_safeguard"));
     }
 
-    private <T> T inSession(Work<T> work) {
+    private <T> T inSession(Session.Task<T> work) {
         FaultException.throwIfPresent(refusal.get());
         try (Session session = connector.open()) {
             T result = work.run(session);
@@ -114,7 +110,7 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
         } catch (SQLException e) {
             Phrase reason = SqlErrors.phrase(e);
             throw new FaultException(
-                    SqlErrors.isDenied(e)
+                    SqlErrors.DENIED.match(e)
                             ? new Fault.Denied(
                                     new Phrase("use"),
                                     new Phrase("the table pharos_safeguard: {reason}")

@@ -47,7 +47,7 @@ final class ClusterStoreCheck {
      */
     void require(Session session, TableColumns columns, Supplier<ConfigState.Snapshot> served)
             throws SQLException {
-        boolean hasOurTables = OwnTables.hasRun(session, columns);
+        boolean hasOurTables = OwnTables.exist(session, columns);
         ClusterStore.Database<SQLException> database =
                 position -> hasOurTables && contains(session, position);
         compare(database);

@@ -20,10 +20,8 @@ import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.connection.WriteBatch;
 import dev.pharos.server.storage.dialect.SessionOption;
-import dev.pharos.server.storage.dialect.SqlErrors;
 import dev.pharos.server.storage.tables.ContentTable;
 import java.sql.SQLException;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -122,18 +120,13 @@ record DatabaseContents(
             // Uses READ COMMITTED to avoid gap locks, so that other writers can add history rows at
             // the same time. This is skipped if binlog_format is STATEMENT, because InnoDB then
             // refuses writes under READ COMMITTED.
-            Optional<String> refuses = session.dialect().refusesReadCommitted();
-            if (refuses.isEmpty() || !session.hasRows(refuses.get())) {
+            if (!session.hasRows(session.dialect().refusesReadCommitted())) {
                 session.set(SessionOption.READ_COMMITTED);
             }
             session.set(SessionOption.ALLOW_IDLING);
             work.in(session);
         } catch (SQLException e) {
-            throw FaultException.unavailable(
-                    new Phrase("the database {place} reports an error: {message}")
-                            .with("place", connector.place())
-                            .with("message", SqlErrors.phrase(e)),
-                    new Phrase("Pharos retries automatically"));
+            throw connector.unavailable(e, new Phrase("Pharos retries automatically"));
         }
     }
 }

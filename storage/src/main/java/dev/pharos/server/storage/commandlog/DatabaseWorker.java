@@ -98,8 +98,7 @@ final class DatabaseWorker {
     private final LivenessCheck liveness;
     private final ChangeApplier applier;
     private final GroupWriter writer;
-    private final Duration writeTimeout;
-    private final Duration poll;
+    private final StorageSettings settings;
     private final RepeatingTimer watchTimer = new RepeatingTimer();
     private final Semaphore signal = new Semaphore(0);
     private final PendingBarriers barriers = new PendingBarriers();
@@ -151,8 +150,7 @@ final class DatabaseWorker {
                 new NewConnectionCheck(runtime, connector, () -> status.refusal().isEmpty());
         this.liveness = new LivenessCheck(runtime.tasks(), connector, status);
         this.writer = new GroupWriter(applier, changes, status);
-        this.writeTimeout = settings.writeTimeout();
-        this.poll = settings.poll();
+        this.settings = settings;
         this.findingWatch =
                 FindingWatch.start(
                         runtime,
@@ -249,7 +247,7 @@ final class DatabaseWorker {
     private void watch() {
         liveness.startIfNeeded();
         status.refusal().ifPresent(this::refuse);
-        queue.expire(writeTimeout, runtime.nanos());
+        queue.expire(settings.writeTimeout(), runtime.nanos());
         writer.giveUp(sentMax(), runtime.nanos());
     }
 
@@ -258,7 +256,7 @@ final class DatabaseWorker {
         if (status.hasFailed()) {
             return SILENT_MAX;
         }
-        return status.silence().compareTo(SILENT_MAX) < 0 ? writeTimeout : Duration.ZERO;
+        return status.silence().compareTo(SILENT_MAX) < 0 ? settings.writeTimeout() : Duration.ZERO;
     }
 
     private void run() {
@@ -318,6 +316,7 @@ final class DatabaseWorker {
             // Skip the error handling after a normal shutdown, in which no connection failed.
             if (!reasons.isEmpty()) {
                 Fault fault = away(reasons);
+                refuse(fault);
                 // Every address has failed, and one has failed twice. Treat the database as down,
                 // and refuse the commands that have not been sent yet.
                 if (failures > connector.size()) {
@@ -335,26 +334,20 @@ final class DatabaseWorker {
         Phrase all =
                 Phrase.clauses(
                         reasons.entrySet().stream()
-                                .map(
-                                        one ->
-                                                new Phrase(
-                                                                "{place} takes no writes:"
-                                                                        + " {message}")
-                                                        .with("place", one.getKey())
-                                                        .with("message", message(one.getValue())))
+                                .map(one -> takesNoWrites(one.getKey(), one.getValue()))
                                 .toList());
-        FindingKind kind = SqlErrors.findingOf(SqlErrors.mostUseful(reasons.values()));
-        Fault fault =
-                reasons.values().stream()
-                        .filter(ReloadRefusedException.class::isInstance)
-                        .findFirst()
-                        .map(
-                                refused ->
-                                        status.holds(
-                                                all, ((ReloadRefusedException) refused).remedy()))
-                        .orElseGet(() -> status.fails(kind, all));
-        refuse(fault);
-        return fault;
+        for (Exception reason : reasons.values()) {
+            if (reason instanceof ReloadRefusedException refused) {
+                return status.holds(all, refused.remedy());
+            }
+        }
+        return status.fails(SqlErrors.findingOf(SqlErrors.mostUseful(reasons.values())), all);
+    }
+
+    private static Phrase takesNoWrites(String place, Exception failure) {
+        return new Phrase("{place} takes no writes: {message}")
+                .with("place", place)
+                .with("message", message(failure));
     }
 
     private static Phrase message(Exception failure) {
@@ -432,7 +425,7 @@ final class DatabaseWorker {
         // needless queries.
         signal.drainPermits();
         if (queue.isEmpty() && barriers.isEmpty() && !isHinted() && !closed) {
-            pause(poll);
+            pause(settings.poll());
         }
         long hinted = hintsReceived.get();
         status.begins();
@@ -490,11 +483,11 @@ final class DatabaseWorker {
             }
             session.rollback();
             noteHalfMade(e);
-            if (SqlErrors.isReadOnly(e) && connector.hasOthers()) {
+            if (SqlErrors.READ_ONLY.match(e) && connector.hasOthers()) {
                 queue.putBack(writer.takeBack());
                 throw e;
             }
-            if (SqlErrors.isReadOnly(e) && hasWritten) {
+            if (SqlErrors.READ_ONLY.match(e) && hasWritten) {
                 queue.putBack(writer.takeBack());
                 isDemoted = true;
                 return;
@@ -513,7 +506,7 @@ final class DatabaseWorker {
     }
 
     private void noteHalfMade(SQLException e) {
-        if (SqlErrors.isIncomplete(e)) {
+        if (SqlErrors.INCOMPLETE.match(e)) {
             status.sawHalfMadeTables();
         }
     }

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /**
  * Writes groups of commands, each group in one transaction.
@@ -58,7 +57,23 @@ final class GroupWriter {
      * @param rows the rows for the change log, or an empty list if nothing was written
      * @param outcome the answer for the caller if nothing was written
      */
-    private record Result(Submission submission, List<Logged> rows, ConfigOutcome outcome) {}
+    private record Result(Submission submission, List<Logged> rows, ConfigOutcome outcome) {
+        /**
+         * Returns the committed change of a row. Only the last change carries the caller's reply
+         * future, so the caller is answered after all changes are applied.
+         */
+        ChangeApplier.Committed committed(Logged row) {
+            var change =
+                    new ChangeLog.Change(row.operation(), row.command(), row.written().stamp());
+            return new ChangeApplier.Committed(
+                    change,
+                    row.equals(rows.getLast()) ? submission.reply() : new CompletableFuture<>());
+        }
+
+        void answer() {
+            submission.reply().complete(outcome);
+        }
+    }
 
     GroupWriter(ChangeApplier applier, ChangeLog changes, DatabaseStatus status) {
         this.applier = applier;
@@ -180,13 +195,13 @@ final class GroupWriter {
                 changes.repeatWhileLocked(session, () -> transact(session, group));
                 return;
             } catch (SQLException e) {
-                if (SqlErrors.isDuplicate(e) && attempt == 1) {
+                if (SqlErrors.DUPLICATE.match(e) && attempt == 1) {
                     session.rollback();
                     applier.tables().recheckSequences();
                     continue;
                 }
                 boolean isOfRow = SqlErrors.isOfRow(e);
-                if (!isOfRow && (!SqlErrors.isConflict(e) || attempt == ATTEMPTS_MAX)) {
+                if (!isOfRow && (!SqlErrors.CONFLICT.match(e) || attempt == ATTEMPTS_MAX)) {
                     throw e;
                 }
                 session.rollback();
@@ -252,12 +267,13 @@ final class GroupWriter {
         } else {
             session.rollback();
         }
-        applier.apply(results.stream().flatMap(GroupWriter::committed).toList());
+        applier.apply(
+                results.stream().flatMap(one -> one.rows().stream().map(one::committed)).toList());
         // Answer the commands that wrote nothing, such as refused commands. First wait until this
         // node has applied all changes so far. A caller that gets a conflict error can then read
         // the conflicting change from this node.
         List<Result> unwritten = results.stream().filter(one -> one.rows().isEmpty()).toList();
-        var _ = applier.settled().whenComplete((_, _) -> unwritten.forEach(GroupWriter::answer));
+        var _ = applier.settled().whenComplete((_, _) -> unwritten.forEach(Result::answer));
     }
 
     /**
@@ -270,25 +286,6 @@ final class GroupWriter {
                 && applier.served().views().stream().anyMatch(view -> view.formal().isPresent())) {
             throw SqlErrors.incomplete(new Phrase("its table config_info has been emptied"));
         }
-    }
-
-    /**
-     * Returns the changes that one command has committed. Only the last change carries the caller's
-     * reply future, so the caller is answered after all changes are applied.
-     */
-    private static Stream<ChangeApplier.Committed> committed(Result result) {
-        return result.rows().stream().map(row -> committed(result, row));
-    }
-
-    private static ChangeApplier.Committed committed(Result result, Logged row) {
-        var change = new ChangeLog.Change(row.operation(), row.command(), row.written().stamp());
-        boolean isLast = row.equals(result.rows().getLast());
-        var reply = isLast ? result.submission().reply() : new CompletableFuture<ConfigOutcome>();
-        return new ChangeApplier.Committed(change, reply);
-    }
-
-    private static void answer(Result result) {
-        result.submission().reply().complete(result.outcome());
     }
 
     /**
@@ -332,14 +329,7 @@ final class GroupWriter {
             case PurgeHistory(long before, int keepMax, long at) ->
                     new PurgeHistory(nowMillis - (at - before), keepMax, at);
             case Publish publish when publish.expected().isPresent() ->
-                    new Publish(
-                            publish.key(),
-                            publish.content(),
-                            publish.metadata(),
-                            publish.gray(),
-                            Optional.empty(),
-                            publish.author(),
-                            publish.atMillis());
+                    publish.with(publish.content(), Optional.empty());
             default -> command;
         };
     }

@@ -7,7 +7,6 @@ import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.storage.changelog.OwnTables;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.dialect.SqlErrors;
 import dev.pharos.server.storage.recovery.ReloadGuard;
 import dev.pharos.server.storage.tables.Nacos33Tables;
 import java.io.IOException;
@@ -40,9 +39,10 @@ record TableCheck(ChangeApplier applier, ReloadGuard guard, boolean isOpenByDefa
             if (!obstacles.isEmpty()) {
                 throw FindingException.atFirstStart(obstacles.getFirst());
             }
-        } else if (lack.isPresent()) {
-            throw SqlErrors.incomplete(new Phrase("it {lack}").with("lack", lack.get()));
-        } else if (!OwnTables.hasRun(session, columns)) {
+            return;
+        }
+        columns.requireComplete();
+        if (!OwnTables.exist(session, columns)) {
             throw guard.holdReplaced(applier.served());
         }
     }

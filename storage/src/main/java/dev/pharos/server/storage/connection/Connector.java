@@ -1,10 +1,13 @@
 package dev.pharos.server.storage.connection;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.store.ClusterStore;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.dialect.DatabaseAddress;
 import dev.pharos.server.storage.dialect.SessionOption;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -47,18 +50,15 @@ public final class Connector {
             throw new ReloadRefusedException(refusal.get().phrase(), refusal.get().remedy());
         }
         DatabaseAddress address = addresses.get(current);
-        Connection connection = address.connect();
-        Session session = new Session(connection, address, progress);
-        try {
-
-            connection.setAutoCommit(false);
-            session.set(SessionOption.REPEATABLE_READ);
-            session.set(SessionOption.SHORT_TIMEOUTS);
-        } catch (SQLException e) {
-            session.close();
-            throw e;
-        }
-        return session;
+        Connection connection = address.opener().connect();
+        return new Session(connection, address, progress)
+                .closeOnFailure(
+                        session -> {
+                            connection.setAutoCommit(false);
+                            session.set(SessionOption.REPEATABLE_READ);
+                            session.set(SessionOption.SHORT_TIMEOUTS);
+                            return session;
+                        });
     }
 
     public int size() {
@@ -82,6 +82,15 @@ public final class Connector {
     /** Switches to the next address. */
     public void next() {
         current = (current + 1) % addresses.size();
+    }
+
+    /** Returns the error for a caller whose statement has failed. */
+    public FaultException unavailable(SQLException failure, Phrase remedy) {
+        return FaultException.unavailable(
+                new Phrase("the database {place} reports an error: {message}")
+                        .with("place", place())
+                        .with("message", SqlErrors.phrase(failure)),
+                remedy);
     }
 
     /** Returns the current address, for use in messages. */

@@ -101,7 +101,7 @@ final class MultiRowInsert {
     private Part part(Dialect dialect, int from, int to) {
         String head = "INSERT INTO " + table() + " (" + String.join(", ", shape.columns()) + ")";
         String tail = shape.replaced().isEmpty() ? "" : dialect.replacing(shape.replaced());
-        StringJoiner places = new StringJoiner(", ", head + dialect.values(), tail);
+        StringJoiner places = new StringJoiner(", ", head + dialect.valuesKeyword(), tail);
         List<@Nullable Object> values = new ArrayList<>();
         for (Row row : rows.subList(from, to)) {
             StringJoiner own = new StringJoiner(", ", "(", ")");

@@ -1,5 +1,7 @@
 package dev.pharos.server.storage.connection;
 
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -32,6 +34,11 @@ public final class ResultRow {
     /** Returns the text of a column, or an empty Optional if the text is null or empty. */
     public Optional<String> optional(int column) throws SQLException {
         return Optional.of(text(column)).filter(text -> !text.isEmpty());
+    }
+
+    /** Reads the name of a configuration from data_id, group_id and tenant_id in columns 2 to 4. */
+    public ConfigKey key() throws SQLException {
+        return new ConfigKey(Namespace.of(text(4)), text(3), text(2));
     }
 
     /** Returns the number in a column, or 0 if it is null. */

@@ -19,6 +19,13 @@ public final class Row {
         return this;
     }
 
+    /** Adds the columns that name a configuration. {@code tenant} stands for its namespace. */
+    public Row key(ConfigKey key, String tenant) {
+        return with("data_id", key.dataId())
+                .with("group_id", key.group())
+                .with("tenant_id", tenant);
+    }
+
     public Row time(String column, long millis, ColumnZone zone) {
         return with(column, new Time(millis, zone));
     }

@@ -67,6 +67,11 @@ public final class Session implements AutoCloseable {
         void run() throws SQLException;
     }
 
+    /** Runs some statements, and returns a result. */
+    public interface Task<T> {
+        T run(Session session) throws SQLException;
+    }
+
     /** Reads one row of a result. */
     public interface RowReader<T> {
         T read(ResultRow row) throws SQLException;
@@ -301,7 +306,7 @@ public final class Session implements AutoCloseable {
         try {
             work.run();
         } catch (SQLException e) {
-            if (!SqlErrors.isOfConnection(e) && !SqlErrors.isConflict(e)) {
+            if (!SqlErrors.isOfConnection(e) && !SqlErrors.CONFLICT.match(e)) {
                 update("ROLLBACK TO SAVEPOINT attempt");
             }
             throw e;
@@ -320,6 +325,16 @@ public final class Session implements AutoCloseable {
             connection.close();
         } catch (SQLException _) {
             abort();
+        }
+    }
+
+    /** Runs the first statements of a new session, and closes the session if they fail. */
+    public <T> T closeOnFailure(Task<T> task) throws SQLException {
+        try {
+            return task.run(this);
+        } catch (SQLException e) {
+            close();
+            throw e;
         }
     }
 
@@ -362,6 +377,11 @@ public final class Session implements AutoCloseable {
 
     public boolean hasRows(String sql) throws SQLException {
         return !query(sql, _ -> true).isEmpty();
+    }
+
+    /** Returns whether there is a query, and it finds a row. */
+    public boolean hasRows(Optional<String> sql) throws SQLException {
+        return sql.isPresent() && hasRows(sql.get());
     }
 
     /**

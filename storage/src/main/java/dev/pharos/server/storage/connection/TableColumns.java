@@ -3,7 +3,6 @@ package dev.pharos.server.storage.connection;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.dialect.Dialect;
-import dev.pharos.server.storage.dialect.PostgresqlDialect;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -55,8 +54,8 @@ public final class TableColumns {
     /** Reads the tables of the current database. */
     public static TableColumns read(Session session) throws SQLException {
         boolean storesAnyBytes =
-                session.dialect() instanceof PostgresqlDialect
-                        && session.hasRows(PostgresqlDialect.STORES_ANY_BYTES);
+                session.dialect() == Dialect.POSTGRESQL
+                        && session.hasRows(Dialect.STORES_ANY_BYTES);
         TableColumns all = new TableColumns(session.urlZone(), storesAnyBytes);
         session.eachSmall(session.dialect().columns(), all::add);
         return all;
@@ -109,14 +108,22 @@ public final class TableColumns {
                                         .with("table", table));
     }
 
+    /** Fails if a required table or key is missing. Somebody may be loading a dump. */
+    public void requireComplete() throws SQLException {
+        failIfPresent(lack());
+    }
+
     /**
      * Fails if a primary key is missing. A PostgreSQL dump adds the keys after all rows, so such
      * tables may be incomplete.
      */
     public void requireKeys() throws SQLException {
-        Optional<Phrase> missing = missingKey();
-        if (missing.isPresent()) {
-            throw SqlErrors.incomplete(new Phrase("it {lack}").with("lack", missing.get()));
+        failIfPresent(missingKey());
+    }
+
+    private static void failIfPresent(Optional<Phrase> lack) throws SQLException {
+        if (lack.isPresent()) {
+            throw SqlErrors.incomplete(new Phrase("it {lack}").with("lack", lack.get()));
         }
     }
 
@@ -152,8 +159,7 @@ public final class TableColumns {
      */
     public String readable(String table) {
         return storesAnyBytes
-                ? "(SELECT * FROM %1$s WHERE %2$s) %1$s"
-                        .formatted(table, PostgresqlDialect.isUtf8(table))
+                ? "(SELECT * FROM %1$s WHERE %2$s) %1$s".formatted(table, Dialect.isUtf8(table))
                 : table;
     }
 
@@ -170,6 +176,16 @@ public final class TableColumns {
      */
     public String orElse(String table, String column, String otherwise) {
         return has(table, column) ? column : otherwise;
+    }
+
+    /** Returns the SQL that selects the key of encrypted contents, which old tables lack. */
+    public String dataKey(String table) {
+        return orElse(table, "encrypted_data_key", "''");
+    }
+
+    /** Returns the SQL that selects the two times of a configuration or gray release. */
+    public String configTimes() {
+        return configZone().select("gmt_create") + ", " + configZone().select("gmt_modified");
     }
 
     /**

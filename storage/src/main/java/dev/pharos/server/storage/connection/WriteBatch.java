@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,8 @@ public final class WriteBatch {
 
     /** The maximum number of parameters in one packet. The PostgreSQL driver allows 65,535. */
     static final int VALUES_MAX = 30_000;
+
+    private static final int SENT_AT_ONCE = 100;
 
     private final Dialect dialect;
     private final List<Statement> statements = new ArrayList<>();
@@ -59,6 +62,11 @@ public final class WriteBatch {
 
     public Dialect dialect() {
         return dialect;
+    }
+
+    /** Splits many items into parts, each of which is small enough for one batch. */
+    public static <T> List<List<T>> parts(List<T> all) {
+        return all.stream().gather(Gatherers.windowFixed(SENT_AT_ONCE)).toList();
     }
 
     /** Returns the size of the values in bytes, before any escaping. */
@@ -183,7 +191,7 @@ public final class WriteBatch {
         try {
             return sendInPackets(session, all);
         } catch (SQLException e) {
-            if (!SqlErrors.isUnstorable(e)) {
+            if (!SqlErrors.UNSTORABLE.match(e)) {
                 throw e;
             }
             session.rollback();

@@ -4,9 +4,7 @@ import dev.pharos.server.storage.StorageSettings;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.ZoneId;
 import java.util.List;
-import java.util.Optional;
 import java.util.Properties;
 
 /**
@@ -16,7 +14,7 @@ import java.util.Properties;
  * supports that, as with MySQL's own driver. Connections to a server on this machine are encrypted
  * only if the server requires that, because encryption triples the time of a short query.
  */
-final class MysqlAddress implements DatabaseAddress {
+final class MysqlAddress {
     private static final String PLAIN = "disable";
     private static final String ENCRYPTED = "trust";
 
@@ -40,14 +38,14 @@ final class MysqlAddress implements DatabaseAddress {
         }
     }
 
-    @Override
-    public Dialect dialect() {
-        return new MysqlDialect();
-    }
-
-    @Override
-    public Connection connect() throws SQLException {
-        return Connections.open(url.url(), this::connectInAnyMode);
+    DatabaseAddress address() {
+        return new DatabaseAddress(
+                Dialect.MYSQL,
+                url.place(),
+                List.of(),
+                url.zone(),
+                url.ignored(),
+                () -> Connections.open(url.url(), this::connectInAnyMode));
     }
 
     private Connection connectInAnyMode(String target) throws SQLException {
@@ -83,25 +81,5 @@ final class MysqlAddress implements DatabaseAddress {
         return mode.equals(PLAIN)
                 ? SqlErrors.mayDemandEncryption(e)
                 : SqlErrors.isEncryptionMissing(e);
-    }
-
-    @Override
-    public List<String> selectSchema() {
-        return List.of();
-    }
-
-    @Override
-    public List<String> ignored() {
-        return url.ignored();
-    }
-
-    @Override
-    public Optional<ZoneId> zone() {
-        return url.zone();
-    }
-
-    @Override
-    public String place() {
-        return url.place();
     }
 }

@@ -18,6 +18,6 @@ public final class PooledDataSource extends MariaDbDataSource {
 
     @Override
     public Connection getConnection() throws SQLException {
-        return address.connect();
+        return address.opener().connect();
     }
 }

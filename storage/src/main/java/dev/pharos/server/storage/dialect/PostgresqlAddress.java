@@ -8,7 +8,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +29,7 @@ import org.postgresql.PGProperty;
  * An address of PostgreSQL. Nacos uses the same driver, so the parameters of the URL need no
  * translation.
  */
-final class PostgresqlAddress implements DatabaseAddress {
+final class PostgresqlAddress {
     static final String PREFIX = "jdbc:postgresql:";
 
     /**
@@ -144,18 +143,23 @@ final class PostgresqlAddress implements DatabaseAddress {
                                         Objects.requireNonNullElse(
                                                 name.group(1),
                                                 name.group().toLowerCase(Locale.ROOT)))
-                        .map(dialect()::quote)
+                        .map(Dialect.POSTGRESQL::quote)
                         .collect(Collectors.joining(", "));
         return quoted.isEmpty() ? List.of() : List.of("SET LOCAL search_path = " + quoted);
     }
 
-    @Override
-    public Dialect dialect() {
-        return new PostgresqlDialect();
+    /** The address has no time zone, because the driver gives each session the zone of the JVM. */
+    DatabaseAddress address() {
+        return new DatabaseAddress(
+                Dialect.POSTGRESQL,
+                DatabaseUrls.place(url),
+                selectSchema,
+                Optional.empty(),
+                List.copyOf(ignored),
+                this::connect);
     }
 
-    @Override
-    public Connection connect() throws SQLException {
+    private Connection connect() throws SQLException {
         Connection connection =
                 Connections.open(url, one -> DriverManager.getConnection(one, properties));
         try (Statement statement = connection.createStatement();
@@ -182,26 +186,5 @@ final class PostgresqlAddress implements DatabaseAddress {
             connection.abort(Runnable::run);
             throw e;
         }
-    }
-
-    @Override
-    public List<String> selectSchema() {
-        return selectSchema;
-    }
-
-    /** Returns empty, because the driver gives each session the time zone of the JVM. */
-    @Override
-    public Optional<ZoneId> zone() {
-        return Optional.empty();
-    }
-
-    @Override
-    public List<String> ignored() {
-        return List.copyOf(ignored);
-    }
-
-    @Override
-    public String place() {
-        return DatabaseUrls.place(url);
     }
 }

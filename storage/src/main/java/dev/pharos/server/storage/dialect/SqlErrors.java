@@ -18,40 +18,65 @@ import javax.net.ssl.SSLException;
  * it by its SQLSTATE.
  */
 public final class SqlErrors {
-    private static final int LOCK_TIMEOUT = 1205;
-    private static final int DEADLOCK = 1213;
+    /** The numbers of MySQL and the states of PostgreSQL that mean the same kind of error. */
+    public record Codes(Set<Integer> numbers, Set<String> states) {
+        public boolean match(SQLException e) {
+            // The errors of PostgreSQL have no number.
+            return e.getErrorCode() == 0
+                    ? states.contains(String.valueOf(e.getSQLState()))
+                    : numbers.contains(e.getErrorCode());
+        }
+    }
+
     private static final int NO_SUCH_TABLE = 1146;
-
-    /**
-     * MariaDB 11 reports this code if a row has changed since the transaction took its snapshot.
-     */
-    private static final int CHANGED = 1020;
-
     private static final int ACCESS_DENIED = 1045;
+    private static final int INSECURE_TRANSPORT = 3159;
+    private static final int OPTION_PREVENTS = 1290;
     private static final String LOGIN_FAILED = "28";
 
-    /** The codes for a locked account, an expired password, and a host without any account. */
-    private static final Set<Integer> ACCOUNT_UNUSABLE = Set.of(1130, 1698, 1820, 1862, 3118, 4151);
+    /**
+     * The whole transaction was rolled back, and may succeed if repeated. The causes in MySQL are a
+     * deadlock, a row that has changed since the snapshot (MariaDB 11), and a rollback by group
+     * replication during the commit.
+     */
+    public static final Codes CONFLICT =
+            new Codes(Set.of(1213, 1020, 3101), Set.of("40001", "40P01"));
 
-    /** The codes for the connection limits of the server and of the account. */
-    private static final Set<Integer> TOO_MANY_CONNECTIONS = Set.of(1040, 1203, 1226);
-
-    private static final Set<String> POSTGRESQL_TOO_MANY_CONNECTIONS = Set.of("53300");
-    private static final Phrase STANDBY =
-            new Phrase("the server is a standby, or is set to read-only");
-    private static final String UNSTORABLE = "22001";
-    private static final int INSECURE_TRANSPORT = 3159;
-
-    private static final int OPTION_PREVENTS = 1290;
-    private static final Set<Integer> READ_ONLY = Set.of(OPTION_PREVENTS, 1792, 1836, 3100);
-
-    private static final Set<Integer> DENIED = Set.of(1044, 1142, 1227, 1370);
+    /** A statement has waited too long for the lock of another transaction. */
+    public static final Codes LOCK_TIMEOUT = new Codes(Set.of(1205), Set.of("55P03"));
 
     /**
-     * The codes for a missing table, column or database, and for a table that was replaced during
+     * PostgreSQL has refused a duplicate key. A second attempt can succeed if a sequence was
+     * behind, or if Nacos has just inserted the same row.
+     */
+    public static final Codes DUPLICATE = new Codes(Set.of(), Set.of("23505"));
+
+    /** A text is too long or contains NUL. PostgreSQL does not name the column in this error. */
+    public static final Codes UNSTORABLE = new Codes(Set.of(), Set.of("22001"));
+
+    /** The server is read-only, for example because it is a replica. */
+    public static final Codes READ_ONLY =
+            new Codes(Set.of(OPTION_PREVENTS, 1792, 1836, 3100), Set.of("25006"));
+
+    /** The account lacks a privilege. */
+    public static final Codes DENIED = new Codes(Set.of(1044, 1142, 1227, 1370), Set.of("42501"));
+
+    /**
+     * A database, schema, table, column or primary key is missing, or a table was replaced during
      * the transaction.
      */
-    private static final Set<Integer> OF_SCHEMA = Set.of(NO_SUCH_TABLE, 1046, 1049, 1054, 1412);
+    public static final Codes INCOMPLETE =
+            new Codes(
+                    Set.of(NO_SUCH_TABLE, 1046, 1049, 1054, 1412),
+                    Set.of("3D000", "3F000", "42P01", "42703", "42P10"));
+
+    /** A wrong or expired password, a locked account, or a host without any account. */
+    private static final Set<Integer> ACCOUNT_UNUSABLE =
+            Set.of(ACCESS_DENIED, 1130, 1698, 1820, 1862, 3118, 4151);
+
+    /** The connection limit of the server or of the account is reached. */
+    private static final Codes TOO_MANY_CONNECTIONS =
+            new Codes(Set.of(1040, 1203, 1226), Set.of("53300"));
 
     /**
      * The SQLSTATE classes of errors that are caused by the data in a row: a truncated text, an
@@ -60,38 +85,27 @@ public final class SqlErrors {
     private static final Set<String> ROW_STATES = Set.of("01", "22", "23", "45");
 
     /**
-     * The codes of errors that are caused by the data in a row, but have only a generic SQLSTATE.
-     * Examples are a row that is too large, a character that the column or its collation does not
-     * support, a missing value without a default, and a failed check constraint.
+     * The errors that are caused by the data in a row, but have only a generic SQLSTATE. Examples
+     * in MySQL are a row that is too large, a character that the column or its collation does not
+     * support, a missing value without a default, and a failed check constraint. In PostgreSQL,
+     * they are a rejection by a trigger, and a value that is too large for its index.
      */
-    private static final Set<Integer> OF_ROW =
-            Set.of(1118, 1267, 1270, 1271, 1300, 1364, 1366, 3819, 3854, 3988);
+    private static final Codes OF_ROW =
+            new Codes(
+                    Set.of(1118, 1267, 1270, 1271, 1300, 1364, 1366, 3819, 3854, 3988),
+                    Set.of("P0001", "54000"));
 
-    /** The code for a transaction that group replication has rolled back during its commit. */
-    private static final int ROLLED_BACK_AT_COMMIT = 3101;
+    /** The server has ended the session, because of a shutdown or a timeout. */
+    private static final Codes CLOSED =
+            new Codes(
+                    Set.of(),
+                    Set.of("57P01", "57P02", "57P03", "57P04", "57P05", "25P03", "25P04"));
 
-    private static final Set<String> POSTGRESQL_CONFLICT = Set.of("40001", "40P01");
-    private static final Set<String> POSTGRESQL_LOCK_TIMEOUT = Set.of("55P03");
-    private static final Set<String> POSTGRESQL_DUPLICATE = Set.of("23505");
-    private static final Set<String> POSTGRESQL_READ_ONLY = Set.of("25006");
-    private static final Set<String> POSTGRESQL_DENIED = Set.of("42501");
+    /** The driver or PgBouncer has refused a connection, for example because of its password. */
+    private static final Codes REJECTED = new Codes(Set.of(), Set.of("08004", "08P01"));
 
-    /** The states for a missing database, schema, table, column or primary key. */
-    private static final Set<String> POSTGRESQL_OF_SCHEMA =
-            Set.of("3D000", "3F000", "42P01", "42703", "42P10");
-
-    /** The states for a rejection by a trigger, and for a value that is too large for its index. */
-    private static final Set<String> POSTGRESQL_OF_ROW = Set.of("P0001", "54000");
-
-    /** The states with which a server ends a session, because of a shutdown or a timeout. */
-    private static final Set<String> POSTGRESQL_CLOSED =
-            Set.of("57P01", "57P02", "57P03", "57P04", "57P05", "25P03", "25P04");
-
-    /**
-     * The states with which the driver and PgBouncer refuse a connection, for example because of
-     * its password.
-     */
-    private static final Set<String> POSTGRESQL_REJECTED = Set.of("08004", "08P01");
+    private static final Phrase STANDBY =
+            new Phrase("the server is a standby, or is set to read-only");
 
     private static final List<FindingKind> MOST_USEFUL_FIRST =
             List.of(
@@ -119,53 +133,13 @@ public final class SqlErrors {
         }
     }
 
-    /**
-     * Returns whether this is an error of PostgreSQL with one of these states. Such errors have no
-     * number.
-     */
-    private static boolean has(SQLException e, Set<String> states) {
-        return e.getErrorCode() == 0 && states.contains(String.valueOf(e.getSQLState()));
-    }
-
-    /**
-     * Returns whether PostgreSQL has refused a duplicate key. A second attempt can succeed if a
-     * sequence was behind, or if Nacos has just inserted the same row.
-     */
-    public static boolean isDuplicate(SQLException e) {
-        return has(e, POSTGRESQL_DUPLICATE);
-    }
-
-    /**
-     * Returns whether a text is too long or contains NUL. PostgreSQL does not name the column in
-     * this error.
-     */
-    public static boolean isUnstorable(SQLException e) {
-        return has(e, Set.of(UNSTORABLE));
-    }
-
-    /** Returns whether the whole transaction was rolled back, and may succeed if repeated. */
-    public static boolean isConflict(SQLException e) {
-        return Set.of(DEADLOCK, CHANGED, ROLLED_BACK_AT_COMMIT).contains(e.getErrorCode())
-                || has(e, POSTGRESQL_CONFLICT);
-    }
-
-    /** Returns whether a statement has waited too long for the lock of another transaction. */
-    public static boolean isLockTimeout(SQLException e) {
-        return e.getErrorCode() == LOCK_TIMEOUT || has(e, POSTGRESQL_LOCK_TIMEOUT);
-    }
-
-    /** Returns whether the error comes from a read-only server, such as a replica. */
-    public static boolean isReadOnly(SQLException e) {
-        return READ_ONLY.contains(e.getErrorCode()) || has(e, POSTGRESQL_READ_ONLY);
-    }
-
     /** Creates the error for a server that accepts no writes. */
     public static SQLException readOnly(Dialect dialect) {
         Phrase reason =
                 switch (dialect) {
-                    case MysqlDialect _ ->
+                    case MYSQL ->
                             new Phrase("the server is running with --read-only (read_only = 1)");
-                    case PostgresqlDialect _ -> STANDBY;
+                    case POSTGRESQL -> STANDBY;
                 };
         return new OwnError(reason, "HY000", OPTION_PREVENTS);
     }
@@ -178,19 +152,9 @@ public final class SqlErrors {
         return new OwnError(reason, "42S02", NO_SUCH_TABLE);
     }
 
-    /** Returns whether the error means that tables are missing or incomplete. */
-    public static boolean isIncomplete(SQLException e) {
-        return OF_SCHEMA.contains(e.getErrorCode()) || has(e, POSTGRESQL_OF_SCHEMA);
-    }
-
     /** Creates the error for an account that is missing a privilege. */
     public static SQLException denied(Phrase reason) {
         return new OwnError(reason, "42501", 0);
-    }
-
-    /** Returns whether the error means that the account is missing a privilege. */
-    public static boolean isDenied(SQLException e) {
-        return DENIED.contains(e.getErrorCode()) || has(e, POSTGRESQL_DENIED);
     }
 
     /** Returns the kind of problem to report to the operator for this failure. */
@@ -198,15 +162,13 @@ public final class SqlErrors {
         if (!(failure instanceof SQLException e)) {
             return FindingKind.DATABASE_UNUSABLE;
         }
-        if (isDenied(e)
-                || e.getErrorCode() == ACCESS_DENIED
+        if (DENIED.match(e)
                 || ACCOUNT_UNUSABLE.contains(e.getErrorCode())
                 || LOGIN_FAILED.equals(stateClass(e))
-                || (has(e, POSTGRESQL_REJECTED) && firstLine(e).contains("authentication"))) {
+                || (REJECTED.match(e) && firstLine(e).contains("authentication"))) {
             return FindingKind.DATABASE_DENIED;
         }
-        if (TOO_MANY_CONNECTIONS.contains(e.getErrorCode())
-                || has(e, POSTGRESQL_TOO_MANY_CONNECTIONS)) {
+        if (TOO_MANY_CONNECTIONS.match(e)) {
             return FindingKind.CONNECTIONS_EXHAUSTED;
         }
         // A positive error code comes from the database server. Such a server is reachable,
@@ -235,7 +197,7 @@ public final class SqlErrors {
                 || (e instanceof SQLTransientConnectionException
                         && !ROW_STATES.contains(stateClass(e)))
                 || stateClass(e).equals("08")
-                || has(e, POSTGRESQL_CLOSED)
+                || CLOSED.match(e)
                 || isOfProxy(e);
     }
 
@@ -256,7 +218,7 @@ public final class SqlErrors {
 
     /** Creates the error for a change whose values the database cannot store. */
     public static SQLException unstorable(Phrase reason) {
-        return new OwnError(reason, UNSTORABLE, 0);
+        return new OwnError(reason, "22001", 0);
     }
 
     /**
@@ -284,11 +246,9 @@ public final class SqlErrors {
      * database, so callers retry and the health report shows the error.
      */
     public static boolean isOfRow(SQLException e) {
-        return !isConflict(e)
+        return !CONFLICT.match(e)
                 && !isOfConnection(e)
-                && (ROW_STATES.contains(stateClass(e))
-                        || OF_ROW.contains(e.getErrorCode())
-                        || has(e, POSTGRESQL_OF_ROW));
+                && (ROW_STATES.contains(stateClass(e)) || OF_ROW.match(e));
     }
 
     /**
@@ -296,7 +256,7 @@ public final class SqlErrors {
      * cause is appended, because only that message contains the reason.
      */
     public static String message(SQLException e) {
-        if (has(e, POSTGRESQL_READ_ONLY)) {
+        if (e.getErrorCode() == 0 && READ_ONLY.match(e)) {
             return STANDBY.english();
         }
         String message = firstLine(e);
@@ -312,7 +272,7 @@ public final class SqlErrors {
 
     /** Returns {@link #message} in both languages. */
     public static Phrase phrase(SQLException e) {
-        if (has(e, POSTGRESQL_READ_ONLY)) {
+        if (e.getErrorCode() == 0 && READ_ONLY.match(e)) {
             return STANDBY;
         }
         String english = message(e);

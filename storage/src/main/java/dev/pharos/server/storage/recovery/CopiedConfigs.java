@@ -22,7 +22,6 @@ import java.util.Map;
  * @param commands the commands that have imported these configurations
  */
 record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) {
-    private static final int SENT_AT_ONCE = 100;
 
     private static final String WHERE =
             " WHERE data_id = ? AND group_id = ? AND tenant_id = ? AND md5 = ?";
@@ -39,10 +38,9 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
         long copiedHistory = changes.copiedHistory(session);
         session.rollback(); // The lock below must begin its transaction.
 
-        for (int from = 0; from < commands.size(); from += SENT_AT_ONCE) {
-            int to = Math.min(from + SENT_AT_ONCE, commands.size());
+        for (List<ConfigCommand> part : WriteBatch.parts(commands)) {
             WriteBatch batch = new WriteBatch(session.dialect());
-            for (ConfigCommand command : commands.subList(from, to)) {
+            for (ConfigCommand command : part) {
                 if (command instanceof ConfigCommand.Publish publish) {
                     restore(batch, publish, originals, copiedHistory);
                 }

@@ -62,7 +62,7 @@ record DataFolderConfigs(
         boolean isFirst,
         long copiedHistory) {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
-    private static final int AT_ONCE = 100;
+
     private static final int ATTEMPTS_MAX = 40;
     private static final long PAUSE_NANOS = 500_000_000;
 
@@ -107,12 +107,12 @@ record DataFolderConfigs(
         keys.addAll(database.views().keySet());
         List<Conflict> conflicts = new ArrayList<>();
         for (ConfigKey key : keys) {
-            add(commands, key, folder, database)
-                    .ifPresent(
-                            conflict -> {
-                                conflicts.add(conflict);
-                                resolve(conflict, folder, policy).ifPresent(commands::add);
-                            });
+            Optional<Conflict> conflict = add(commands, key, folder, database);
+            conflict.ifPresent(conflicts::add);
+            if (conflict.isPresent() && policy == ConflictPolicy.FOLDER) {
+                Expected expected = new Expected(conflict.get().database(), true);
+                folder.formal(key).ifPresent(here -> commands.add(publish(here, expected)));
+            }
         }
         if (!conflicts.isEmpty() && policy == ConflictPolicy.STOP) {
             throw new ConflictException(
@@ -135,26 +135,6 @@ record DataFolderConfigs(
                     commands.size() - others);
         }
         return commands;
-    }
-
-    /** Writes the commands to the database, in groups. */
-    static void append(DatabaseStore log, List<ConfigCommand> commands) throws IOException {
-        for (int from = 0; from < commands.size(); from += AT_ONCE) {
-            int to = Math.min(from + AT_ONCE, commands.size());
-            appendGroup(log, commands.subList(from, to));
-        }
-    }
-
-    /**
-     * Returns the command that resolves a conflict, or empty if the version in the database is
-     * kept.
-     */
-    private static Optional<ConfigCommand> resolve(
-            Conflict conflict, Versions folder, ConflictPolicy policy) {
-        return policy == ConflictPolicy.FOLDER
-                ? folder.formal(conflict.key())
-                        .map(here -> publish(here, new Expected(conflict.database(), true)))
-                : Optional.empty();
     }
 
     /**
@@ -211,24 +191,22 @@ record DataFolderConfigs(
                                 one.namespace(), one.name(), one.desc(), one.createdMillis()));
             }
         }
-        former.capacities()
-                .forEach(
-                        (scope, capacity) -> {
-                            if (!present.capacities().containsKey(scope)) {
-                                commands.add(
-                                        new ConfigCommand.LimitCapacity(
-                                                scope, update(capacity), 0));
-                            }
-                        });
+        for (Map.Entry<Capacity.Scope, Capacity> one : former.capacities().entrySet()) {
+            if (!present.capacities().containsKey(one.getKey())) {
+                commands.add(limit(one.getKey(), one.getValue()));
+            }
+        }
         return commands;
     }
 
-    static Capacity.Update update(Capacity capacity) {
-        return new Capacity.Update(
-                Optional.of(capacity.quota()),
-                Optional.of(capacity.contentMax()),
-                Optional.of(capacity.aggregatesMax()),
-                Optional.of(capacity.aggregateMax()));
+    static ConfigCommand limit(Capacity.Scope scope, Capacity capacity) {
+        Capacity.Update update =
+                new Capacity.Update(
+                        Optional.of(capacity.quota()),
+                        Optional.of(capacity.contentMax()),
+                        Optional.of(capacity.aggregatesMax()),
+                        Optional.of(capacity.aggregateMax()));
+        return new ConfigCommand.LimitCapacity(scope, update, 0);
     }
 
     private static ConfigCommand publish(Configuration formal, Expected expected) {
@@ -267,8 +245,7 @@ record DataFolderConfigs(
      * Writes a group of commands and retries the commands that fail. Retries are needed because a
      * write to a busy database may time out.
      */
-    private static void appendGroup(DatabaseStore log, List<ConfigCommand> commands)
-            throws IOException {
+    static void appendGroup(DatabaseStore log, List<ConfigCommand> commands) throws IOException {
         List<ConfigCommand> left = commands;
         for (int attempt = 1; !left.isEmpty(); attempt++) {
             List<CompletableFuture<ConfigOutcome>> replies =

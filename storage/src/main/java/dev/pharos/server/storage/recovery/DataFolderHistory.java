@@ -26,7 +26,6 @@ import org.slf4j.LoggerFactory;
  */
 record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow.Body>> bodies) {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
-    private static final int SENT_AT_ONCE = 100;
 
     /**
      * Copies the history rows in one transaction. It also skips one revision number in the change
@@ -54,10 +53,9 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
         // Write the public namespace as an empty tenant_id, as Nacos 2 does. The history table is
         // empty, so Nacos 3 has not used this database.
         PublicTenant tenants = new PublicTenant(false);
-        for (int from = 0; from < rows.size(); from += SENT_AT_ONCE) {
+        for (List<HistoryRow> part : WriteBatch.parts(rows)) {
             WriteBatch batch = new WriteBatch(session.dialect());
-            int to = Math.min(from + SENT_AT_ONCE, rows.size());
-            for (HistoryRow row : rows.subList(from, to)) {
+            for (HistoryRow row : part) {
                 String tenant = tenants.written(row.key().namespace()).getFirst();
                 bodies.apply(row.number())
                         .map(body -> new HistoryRow.RowWithBody(row, body))

@@ -11,6 +11,7 @@ import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.WriteBatch;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -53,7 +54,9 @@ public record DataFolderImport(
                     new DataFolderHistory(former.history(), bodies).copyTo(session, changes);
                 }
             }
-            DataFolderConfigs.append(log, commands);
+            for (List<ConfigCommand> group : WriteBatch.parts(commands)) {
+                DataFolderConfigs.appendGroup(log, group);
+            }
             // Opens a new session. A session that was opened before the import could be idle for so
             // long that the database closes it.
             try (Session session = connector.open()) {

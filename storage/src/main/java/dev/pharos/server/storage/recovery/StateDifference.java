@@ -138,13 +138,11 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
                                 one.namespace(), one.name(), one.desc(), one.removed(), 0));
             }
         }
+        Map<Capacity.Scope, Capacity> capacities = new TreeMap<>(wanted.capacities());
         if (isExact) {
             for (Namespace namespace : left.keySet()) {
                 commands.add(new ConfigCommand.RemoveNamespace(namespace, 0));
             }
-        }
-        Map<Capacity.Scope, Capacity> capacities = new TreeMap<>(wanted.capacities());
-        if (isExact) {
             present.capacities()
                     .keySet()
                     .forEach(scope -> capacities.putIfAbsent(scope, Capacity.STANDARD));
@@ -152,9 +150,7 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
         capacities.forEach(
                 (scope, capacity) -> {
                     if (!capacity.equals(present.capacities().get(scope))) {
-                        commands.add(
-                                new ConfigCommand.LimitCapacity(
-                                        scope, DataFolderConfigs.update(capacity), 0));
+                        commands.add(DataFolderConfigs.limit(scope, capacity));
                     }
                 });
         return commands;

@@ -91,10 +91,7 @@ public record TableRecovery(
         }
         try (Session session = openWritable()) {
             TableColumns columns = TableColumns.read(session);
-            if (columns.lack().isPresent()) {
-                throw SqlErrors.incomplete(
-                        new Phrase("it {lack}").with("lack", columns.lack().get()));
-            }
+            columns.requireComplete();
             OwnTables.create(session, columns);
             changes.repair(session);
             session.commit();
@@ -104,10 +101,8 @@ public record TableRecovery(
             awaitFollowed();
             return count;
         } catch (SQLException e) {
-            throw FaultException.unavailable(
-                    new Phrase("the database {place} reports an error: {message}")
-                            .with("place", connector.place())
-                            .with("message", SqlErrors.phrase(e)),
+            throw connector.unavailable(
+                    e,
                     new Phrase(
                             "this node still serves its local copy; fix the error, and repeat the"
                                     + " command"));
@@ -169,10 +164,9 @@ public record TableRecovery(
     @Override
     public synchronized boolean keep() {
         try (Session session = openWritable()) {
-            changes.rememberTakeOver(
-                    // Mark the import from data folders as done. Otherwise a node that joins later
-                    // would import the backup's configurations into the database.
-                    session);
+            // Mark the import from data folders as done. Otherwise a node that joins later would
+            // import the backup's configurations into the database.
+            changes.rememberTakeOver(session);
             return true;
         } catch (SQLException _) {
             // DatabaseWorker already reports why the database is unavailable.
@@ -183,17 +177,7 @@ public record TableRecovery(
     private Session openWritable() throws SQLException {
         for (int tried = 1; ; tried++) {
             try {
-                Session session = connector.open();
-                try {
-                    session.requireWritable();
-                    // The session is idle while this node compares all configurations. Keep the
-                    // database from closing it during that time.
-                    session.set(SessionOption.ALLOW_IDLING);
-                    return session;
-                } catch (SQLException e) {
-                    session.close();
-                    throw e;
-                }
+                return connector.open().closeOnFailure(TableRecovery::prepare);
             } catch (SQLException e) {
                 if (tried >= connector.size()) {
                     throw e;
@@ -201,6 +185,14 @@ public record TableRecovery(
                 connector.next();
             }
         }
+    }
+
+    private static Session prepare(Session session) throws SQLException {
+        session.requireWritable();
+        // The session is idle while this node compares all configurations. Keep the database from
+        // closing it during that time.
+        session.set(SessionOption.ALLOW_IDLING);
+        return session;
     }
 
     /**

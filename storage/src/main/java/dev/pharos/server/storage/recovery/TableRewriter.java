@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
-import java.util.stream.Gatherers;
 
 /**
  * Writes a whole snapshot of configurations and namespaces into the tables. It uses one
@@ -30,7 +29,6 @@ import java.util.stream.Gatherers;
  * <p>Not thread-safe. The methods block the caller.
  */
 final class TableRewriter {
-    private static final int SENT_AT_ONCE = 100;
 
     private final Session session;
     private final ChangeLog changes;
@@ -81,7 +79,7 @@ final class TableRewriter {
         if (difference.present().views().isEmpty()
                 && Tables.isEmpty(session, "config_info")
                 && Tables.isEmpty(session, "his_config_info")) {
-            for (List<ConfigView> views : parts(difference.wanted().views())) {
+            for (List<ConfigView> views : WriteBatch.parts(difference.wanted().views())) {
                 Tables.Transaction part = tables.begin(session, changes, Set.of());
                 for (ConfigView view : views) {
                     tables.insert(part, view);
@@ -90,7 +88,7 @@ final class TableRewriter {
             }
             new DataFolderHistory(difference.wanted().history(), bodies).write(session);
         } else {
-            for (List<ConfigCommand> commands : parts(ofConfigs)) {
+            for (List<ConfigCommand> commands : WriteBatch.parts(ofConfigs)) {
                 apply(commands);
             }
         }
@@ -126,9 +124,5 @@ final class TableRewriter {
         DatabaseIdentity.read(session).succeed(batch, knownId);
         changes.advance(batch, head.revision() + 1);
         batch.commit(session);
-    }
-
-    private static <T> List<List<T>> parts(List<T> all) {
-        return all.stream().gather(Gatherers.windowFixed(SENT_AT_ONCE)).toList();
     }
 }

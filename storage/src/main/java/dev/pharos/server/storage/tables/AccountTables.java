@@ -22,6 +22,7 @@ import dev.pharos.server.storage.dialect.SessionOption;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,33 +32,23 @@ import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 
-/** Reads and writes Nacos' tables of users, roles and permissions. */
-public final class AccountTables implements NacosAccounts {
+/**
+ * Reads and writes Nacos' tables of users, roles and permissions.
+ *
+ * @param isHeld supplies whether the node currently refuses to use the database
+ */
+public record AccountTables(Connector connector, CommonAccounts file, BooleanSupplier isHeld)
+        implements NacosAccounts {
     private static final String LOCK = "pharos accounts";
-
-    private final Connector connector;
-    private final CommonAccounts common;
-    private final BooleanSupplier isHeld;
-
-    /**
-     * Creates access to the tables.
-     *
-     * @param isHeld supplies whether the node currently refuses to use the database
-     */
-    public AccountTables(Connector connector, CommonAccounts common, BooleanSupplier isHeld) {
-        this.isHeld = isHeld;
-        this.connector = connector;
-        this.common = common;
-    }
 
     @Override
     public AccessView common() throws IOException {
-        return common.load();
+        return file.load();
     }
 
     @Override
     public void rememberCommon(AccessView accounts) throws IOException {
-        common.save(accounts);
+        file.save(accounts);
     }
 
     @Override
@@ -70,23 +61,21 @@ public final class AccountTables implements NacosAccounts {
         }
         try {
             Session session = connector.open();
-            try {
-                // Extends the idle timeout. The session stays open and idle while the caller writes
-                // to the Raft log, which may be slow.
-                session.set(SessionOption.ALLOW_IDLING);
-                boolean isFree = session.tryLock(LOCK);
-                if (isFree) {
-                    return Optional.of(new OpenTables(session));
-                }
-            } catch (SQLException e) {
-                session.close();
-                throw e;
+            if (session.closeOnFailure(AccountTables::lock)) {
+                return Optional.of(new OpenTables(session));
             }
             session.close();
             return Optional.empty();
         } catch (SQLException e) {
             throw failure(e);
         }
+    }
+
+    private static boolean lock(Session session) throws SQLException {
+        // Extends the idle timeout. The session stays open and idle while the caller writes to the
+        // Raft log, which may be slow.
+        session.set(SessionOption.ALLOW_IDLING);
+        return session.tryLock(LOCK);
     }
 
     private IOException failure(SQLException e) {
@@ -141,7 +130,7 @@ public final class AccountTables implements NacosAccounts {
                 session.withSavepoint(() -> apply(change));
                 return Optional.empty();
             } catch (SQLException e) {
-                if (SqlErrors.isOfRow(e) || SqlErrors.isDenied(e)) {
+                if (SqlErrors.isOfRow(e) || SqlErrors.DENIED.match(e)) {
                     return Optional.of(SqlErrors.message(e));
                 }
                 throw failure(e);
@@ -228,14 +217,11 @@ public final class AccountTables implements NacosAccounts {
                     Set<String> its = roles.computeIfAbsent(row.text(1), _ -> new TreeSet<>());
                     row.optional(3).ifPresent(its::add);
                 });
-        return hashes.entrySet().stream()
-                .map(
-                        one ->
-                                new User(
-                                        one.getKey(),
-                                        one.getValue(),
-                                        List.copyOf(roles.get(one.getKey()))))
-                .toList();
+        List<User> users = new ArrayList<>();
+        roles.forEach(
+                (name, its) ->
+                        users.add(new User(name, hashes.getOrDefault(name, ""), List.copyOf(its))));
+        return users;
     }
 
     private static List<Permission> permissions(Session session) throws SQLException {

@@ -3,7 +3,6 @@ package dev.pharos.server.storage.tables;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.Replacements;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Namespace;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.connection.WriteBatch;
@@ -40,7 +39,7 @@ public record ContentTable(String name, String id, String dataKey) {
     }
 
     private static ContentTable of(TableColumns columns, String name, String id) {
-        return new ContentTable(name, id, columns.orElse(name, "encrypted_data_key", "''"));
+        return new ContentTable(name, id, columns.dataKey(name));
     }
 
     public void forEach(Session session, ContentConsumer consumer) throws SQLException {
@@ -75,12 +74,11 @@ public record ContentTable(String name, String id, String dataKey) {
     private void select(
             Session session, String condition, ContentConsumer consumer, Object... values)
             throws SQLException {
-        String columns = id + ", tenant_id, group_id, data_id, content, " + dataKey;
+        String columns = id + ", data_id, group_id, tenant_id, content, " + dataKey;
         session.each(
                 "SELECT " + columns + " FROM " + name + " WHERE " + condition,
                 row -> {
-                    ConfigKey key =
-                            new ConfigKey(Namespace.of(row.text(2)), row.text(3), row.text(4));
+                    ConfigKey key = row.key();
                     // Checks the prefix "cipher-" again, because the SQL comparison may ignore
                     // case.
                     if (key.isCipher()) {

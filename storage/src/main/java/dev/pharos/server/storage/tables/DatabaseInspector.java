@@ -3,14 +3,13 @@ package dev.pharos.server.storage.tables;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.finding.FindingException;
+import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.storage.DatabaseReport;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.changelog.OwnTables;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.dialect.MysqlDialect;
-import dev.pharos.server.storage.dialect.PostgresqlDialect;
 import dev.pharos.server.storage.dialect.SessionOption;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.io.IOException;
@@ -26,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Examines the tables that a node would use, and changes nothing. */
-public final class DatabaseInspector {
+public record DatabaseInspector(Session session, TableColumns columns, Nacos33Tables newest) {
     private static final String CONFIGS = "config_info";
 
     /**
@@ -49,8 +48,6 @@ public final class DatabaseInspector {
                     "roles",
                     "permissions");
 
-    private DatabaseInspector() {}
-
     /**
      * Examines the database. Blocks the caller.
      *
@@ -64,7 +61,10 @@ public final class DatabaseInspector {
                 session.waitAtMost(ANSWER_MAX);
                 session.set(SessionOption.WAIT_FOR_TABLES);
                 session.set(SessionOption.READ_ONLY);
-                return inspect(session, connector.place(), settings.isOpenByDefault());
+                TableColumns columns = TableColumns.read(session);
+                Nacos33Tables newest =
+                        new Nacos33Tables(session, columns, settings.isOpenByDefault());
+                return new DatabaseInspector(session, columns, newest).report(connector.place());
             } catch (SQLException e) {
                 places.put(e, connector.place());
                 connector.next();
@@ -78,10 +78,7 @@ public final class DatabaseInspector {
                 failure);
     }
 
-    private static DatabaseReport inspect(Session session, String place, boolean isOpenByDefault)
-            throws SQLException {
-        TableColumns columns = TableColumns.read(session);
-        Nacos33Tables newest = new Nacos33Tables(session, columns, isOpenByDefault);
+    private DatabaseReport report(String place) throws SQLException {
         Map<String, Long> counts = new LinkedHashMap<>();
         for (String table : TABLES) {
             if (columns.has(table)) {
@@ -89,23 +86,22 @@ public final class DatabaseInspector {
             }
         }
         String server = session.query(session.dialect().version(), row -> row.text(1)).getFirst();
-        List<Phrase> obstacles = obstacles(session, columns, newest);
+        List<Phrase> obstacles = obstacles();
         return new DatabaseReport(
                 place,
                 server,
-                newest.sign().isPresent() ? Phrase.of("Nacos 3.3") : schema(columns),
+                newest.sign().isPresent() ? Phrase.of("Nacos 3.3") : schema(),
                 counts,
-                OddRowSearch.findAll(session, columns, newest),
+                new OddRowSearch(session, columns).findAll(newest),
                 obstacles,
-                obstacles.isEmpty() ? steps(session, columns, newest) : List.of());
+                obstacles.isEmpty() ? steps() : List.of());
     }
 
     /**
      * Returns a note if the time zone in the JDBC URL differs from the database's time zone. The
      * note says which zone the node will use.
      */
-    private static Optional<Phrase> ofZones(Session session, TableColumns columns)
-            throws SQLException {
+    private Optional<Phrase> ofZones() throws SQLException {
         if (columns.urlZone().zone().isEmpty()) {
             return Optional.empty();
         }
@@ -120,40 +116,39 @@ public final class DatabaseInspector {
         Instant now =
                 Instant.ofEpochSecond(session.number("SELECT " + session.dialect().nowSeconds()));
         boolean isForConfigs = columns.configZone().zone().isPresent();
-        Phrase what =
+        ZoneId zone = columns.urlZone().zone().get();
+        if (zone.getRules().getOffset(now).equals(own)) {
+            return Optional.empty();
+        }
+        Phrase rows =
                 isForConfigs
                         ? new Phrase("configurations and their history")
                         : new Phrase("the history");
-        return columns.urlZone()
-                .zone()
-                .filter(zone -> !zone.getRules().getOffset(now).equals(own))
-                .map(zone -> zoneNote(what, zone, own));
-    }
-
-    private static Phrase zoneNote(Phrase what, ZoneId ofUrl, ZoneOffset ofDatabase) {
-        return new Phrase(
+        Phrase note =
+                new Phrase(
                         "writes the times of {rows} in the time zone {zone} from the JDBC URL, as"
-                                + " Nacos does; the database itself uses {own}")
-                .with("rows", what)
-                .with("zone", ofUrl)
-                .with("own", ZoneId.ofOffset("UTC", ofDatabase));
+                                + " Nacos does; the database itself uses {own}");
+        return Optional.of(
+                note.with("rows", rows)
+                        .with("zone", zone)
+                        .with("own", ZoneId.ofOffset("UTC", own)));
     }
 
     /**
      * Returns the range of Nacos versions that could have created these tables. It checks the
      * columns and tables that differ between the versions.
      */
-    private static Phrase schema(TableColumns columns) {
+    private Phrase schema() {
         if (!columns.has(CONFIGS)) {
             return new Phrase("none");
         }
         return switch (columns.dialect()) {
-            case MysqlDialect _ -> mysqlSchema(columns);
-            case PostgresqlDialect _ -> postgresqlSchema(columns);
+            case MYSQL -> mysqlSchema();
+            case POSTGRESQL -> postgresqlSchema();
         };
     }
 
-    private static Phrase postgresqlSchema(TableColumns columns) {
+    private Phrase postgresqlSchema() {
         if (!columns.has("config_info_gray")) {
             return new Phrase("a PostgreSQL plugin for Nacos 2.4 or older");
         }
@@ -162,7 +157,7 @@ public final class DatabaseInspector {
                 : Phrase.of("Nacos 3.2");
     }
 
-    private static Phrase mysqlSchema(TableColumns columns) {
+    private Phrase mysqlSchema() {
         if (Nacos33Tables.hasAiResources(columns)) {
             return Phrase.of("Nacos 3.2");
         }
@@ -186,8 +181,7 @@ public final class DatabaseInspector {
     }
 
     /** Returns the reasons why a node would stop, or would refuse all changes. */
-    private static List<Phrase> obstacles(
-            Session session, TableColumns columns, Nacos33Tables newest) throws SQLException {
+    private List<Phrase> obstacles() throws SQLException {
         if (!columns.has(CONFIGS) || !columns.has("his_config_info")) {
             return List.of(
                     new Phrase("stops, because Nacos' tables are missing; {remedy}")
@@ -200,20 +194,16 @@ public final class DatabaseInspector {
         }
         List<Phrase> obstacles = new ArrayList<>();
         Phrase stop = new Phrase("stops, because {problem}");
-        newest.obstacles()
-                .forEach(
-                        one ->
-                                obstacles.add(
-                                        stop.with("problem", new FindingException(one).phrase())));
-        Optional<String> refuses = session.dialect().refusesCreation();
-        if (!OwnTables.isComplete(session, columns)
-                && refuses.isPresent()
-                && session.hasRows(refuses.get())) {
+        for (Finding one : newest.obstacles()) {
+            obstacles.add(stop.with("problem", new FindingException(one).phrase()));
+        }
+        if (!OwnTables.exist(session, columns)
+                && session.hasRows(session.dialect().refusesCreation())) {
             obstacles.add(
                     new Phrase(
                                     "stops, because the account may not create tables. Have an"
                                             + " administrator run: {sql}")
-                            .with("sql", OwnTables.forAdministrator(session, 0)));
+                            .with("sql", OwnTables.forAdministrator(session)));
         }
         Phrase refusal = new Phrase("refuses changes, because {reason}");
         Sequences.missingPrivileges(session)
@@ -222,17 +212,13 @@ public final class DatabaseInspector {
         return obstacles;
     }
 
-    private static List<Phrase> steps(Session session, TableColumns columns, Nacos33Tables newest)
-            throws SQLException {
+    private List<Phrase> steps() throws SQLException {
         List<Phrase> steps = new ArrayList<>();
-        steps.add(ofOwnTables(session, columns));
+        steps.add(ofOwnTables());
         Phrase warning = new Phrase("warns that {problem}");
-        newest.findings()
-                .forEach(
-                        one ->
-                                steps.add(
-                                        warning.with(
-                                                "problem", new FindingException(one).phrase())));
+        for (Finding one : newest.findings()) {
+            steps.add(warning.with("problem", new FindingException(one).phrase()));
+        }
         if (newest.isOpenByDefault() && newest.sign().isEmpty()) {
             steps.add(
                     new Phrase(
@@ -240,7 +226,7 @@ public final class DatabaseInspector {
                                     + " nacos.core.auth.enabled to true; otherwise set it to"
                                     + " false"));
         }
-        ofZones(session, columns).ifPresent(steps::add);
+        ofZones().ifPresent(steps::add);
         session.each(
                 session.dialect().refusedCharacters(),
                 row ->
@@ -250,8 +236,8 @@ public final class DatabaseInspector {
         return steps;
     }
 
-    private static Phrase ofOwnTables(Session session, TableColumns columns) throws SQLException {
-        if (OwnTables.isComplete(session, columns)) {
+    private Phrase ofOwnTables() throws SQLException {
+        if (OwnTables.exist(session, columns)) {
             return new Phrase("uses the tables pharos_state and pharos_change as they are");
         }
         return new Phrase("adds the tables pharos_state and pharos_change, and changes no others");

@@ -6,7 +6,6 @@ import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Namespace;
 import dev.pharos.server.storage.connection.ColumnZone;
 import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Row;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,11 +88,9 @@ public final class FormalTable {
         return "SELECT id, data_id, group_id, tenant_id, "
                 + content
                 + ", type, "
-                + columns.orElse(NAME, "encrypted_data_key", "''")
+                + columns.dataKey(NAME)
                 + ", app_name, c_desc, c_use, effect, c_schema, src_user, src_ip, "
-                + zone.select("gmt_create")
-                + ", "
-                + zone.select("gmt_modified")
+                + columns.configTimes()
                 + more
                 + " FROM ";
     }
@@ -201,12 +199,12 @@ public final class FormalTable {
     }
 
     private Stored read(ResultRow row, Map<Long, List<String>> labels) throws SQLException {
-        ConfigKey key = new ConfigKey(Namespace.of(row.text(4)), row.text(3), row.text(2));
+
         Author author = new Author(row.text(13), row.text(14));
         return new Stored(
                 row.text(4),
                 new Configuration(
-                        key,
+                        row.key(),
                         row.number(1),
                         // The md5 is computed, because the stored md5 may be missing or wrong.
                         ConfigContent.of(
@@ -245,7 +243,10 @@ public final class FormalTable {
                             .map(one -> one.config().id())
                             .max(Long::compare)
                             .map(RowId::of)
-                            .orElseGet(() -> insertNew(batch, config, tenant, row));
+                            .orElseGet(() -> batch.insert(NAME, key(config, tenant).and(row)));
+            if (old.isEmpty()) {
+                writeLabels(batch, id, tenant, config);
+            }
             written.add(id);
         }
         return written.getFirst();
@@ -254,18 +255,9 @@ public final class FormalTable {
     private void update(WriteBatch batch, Configuration config, Stored old, Row row) {
         RowId id = RowId.of(old.config().id());
         batch.change(NAME, key(config, old.tenant()).with("id", id), row);
-        Optional<List<String>> tags = config.metadata().tags();
-        if (tags.isPresent() && !tags.equals(old.config().metadata().tags())) {
-            writeLabels(batch, id, old.tenant(), config.key(), tags.get());
+        if (!config.metadata().tags().equals(old.config().metadata().tags())) {
+            writeLabels(batch, id, old.tenant(), config);
         }
-    }
-
-    private RowId insertNew(WriteBatch batch, Configuration config, String tenant, Row row) {
-        RowId id = batch.insert(NAME, key(config, tenant).and(row));
-        config.metadata()
-                .tags()
-                .ifPresent(tags -> writeLabels(batch, id, tenant, config.key(), tags));
-        return id;
     }
 
     /**
@@ -276,9 +268,7 @@ public final class FormalTable {
         String tenant = tenants.written(config.key().namespace()).getFirst();
         RowId id = RowId.of(config.id());
         batch.append(NAME, key(config, tenant).with("id", id).and(row(config, tenant)));
-        config.metadata()
-                .tags()
-                .ifPresent(tags -> writeLabels(batch, id, tenant, config.key(), tags));
+        writeLabels(batch, id, tenant, config);
     }
 
     /**
@@ -298,9 +288,7 @@ public final class FormalTable {
 
     private Row key(Configuration config, String tenant) {
         return new Row()
-                .with("data_id", config.key().dataId())
-                .with("group_id", config.key().group())
-                .with("tenant_id", tenant)
+                .key(config.key(), tenant)
                 .time("gmt_create", config.created().atMillis(), zone);
     }
 
@@ -327,21 +315,21 @@ public final class FormalTable {
                 : row;
     }
 
+    /** Replaces the tags of a row, unless the configuration does not specify any. */
     private static void writeLabels(
-            WriteBatch batch, RowId id, String tenant, ConfigKey key, List<String> labels) {
-        if (id.isKnown()) {
+            WriteBatch batch, RowId id, String tenant, Configuration config) {
+        Optional<List<String>> labels = config.metadata().tags();
+        if (labels.isPresent() && id.isKnown()) {
             batch.add("DELETE FROM " + LABELS + " WHERE id = ?", id.value());
         }
-        for (String label : labels.stream().distinct().toList()) {
+        for (String label : new LinkedHashSet<>(labels.orElse(List.of()))) {
             batch.append(
                     LABELS,
                     new Row()
                             .with("id", id)
                             .with("tag_name", label)
                             .with("tag_type", "")
-                            .with("data_id", key.dataId())
-                            .with("group_id", key.group())
-                            .with("tenant_id", tenant));
+                            .key(config.key(), tenant));
         }
     }
 

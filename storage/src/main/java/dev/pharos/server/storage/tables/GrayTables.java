@@ -5,8 +5,6 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Namespace;
-import dev.pharos.server.storage.connection.ColumnZone;
 import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Row;
 import dev.pharos.server.storage.connection.RowId;
@@ -28,7 +26,7 @@ import java.util.Optional;
  * {@code config_info_beta} and {@code config_info_tag} if they exist. So this class writes to all
  * of these tables, and also reads gray releases that exist only in an older table.
  */
-final class GrayTables {
+record GrayTables(TableColumns columns, PublicTenant tenants) {
     static final String GRAY = "config_info_gray";
     static final String BETA = "config_info_beta";
     static final String TAG = "config_info_tag";
@@ -43,20 +41,7 @@ final class GrayTables {
                     + PublicTenant.MIRROR_USER
                     + "' DESC, gmt_modified, id";
 
-    private final TableColumns columns;
-    private final ColumnZone zone;
-    private final PublicTenant tenants;
-
-    /** A gray release, and the configuration that it belongs to. */
-    record Stored(ConfigKey key, GrayRelease release) {}
-
-    GrayTables(TableColumns columns, PublicTenant tenants) {
-        this.columns = columns;
-        this.zone = columns.configZone();
-        this.tenants = tenants;
-    }
-
-    List<Stored> all(Session session) throws SQLException {
+    Map<ConfigKey, List<GrayRelease>> all(Session session) throws SQLException {
         return read(session, "", "");
     }
 
@@ -65,16 +50,13 @@ final class GrayTables {
         String where =
                 " WHERE data_id = ? AND group_id = ? AND "
                         + PublicTenant.condition(key.namespace().isPublic());
+        // The query can find other names too, because MySQL may ignore case.
         return read(session, where, " FOR UPDATE", key.dataId(), key.group(), key.namespace().id())
-                .stream()
-                // Checks the name again in Java, because MySQL may ignore case.
-                .filter(one -> one.key().equals(key))
-                .map(Stored::release)
-                .toList();
+                .getOrDefault(key, List.of());
     }
 
-    private List<Stored> read(Session session, String where, String end, Object... values)
-            throws SQLException {
+    private Map<ConfigKey, List<GrayRelease>> read(
+            Session session, String where, String end, Object... values) throws SQLException {
         Map<ConfigKey, Map<String, GrayRelease>> found = new HashMap<>();
         for (String table : List.of(TAG, BETA, GRAY)) {
             // If a gray release is in several tables, the table that comes later in this list wins.
@@ -87,11 +69,9 @@ final class GrayTables {
                         };
                 session.each(
                         "SELECT id, data_id, group_id, tenant_id, content, "
-                                + columns.orElse(table, "encrypted_data_key", "''")
+                                + columns.dataKey(table)
                                 + ", app_name, src_user, src_ip, "
-                                + zone.select("gmt_create")
-                                + ", "
-                                + zone.select("gmt_modified")
+                                + columns.configTimes()
                                 + ", "
                                 + rule
                                 + " FROM "
@@ -103,9 +83,8 @@ final class GrayTables {
                         values);
             }
         }
-        List<Stored> all = new ArrayList<>();
-        found.forEach(
-                (key, releases) -> releases.values().forEach(r -> all.add(new Stored(key, r))));
+        Map<ConfigKey, List<GrayRelease>> all = new HashMap<>();
+        found.forEach((key, releases) -> all.put(key, List.copyOf(releases.values())));
         return all;
     }
 
@@ -128,10 +107,9 @@ final class GrayTables {
                         row.number(1),
                         ConfigContent.of(row.text(5), "text", row.text(6)),
                         row.text(7),
-                        new AuditStamp(author, zone.millis(row, 10)),
-                        new AuditStamp(author, zone.millis(row, 11)));
-        ConfigKey key = new ConfigKey(Namespace.of(row.text(4)), row.text(3), row.text(2));
-        found.computeIfAbsent(key, _ -> new HashMap<>()).put(rule.get().name(), release);
+                        new AuditStamp(author, columns.configZone().millis(row, 10)),
+                        new AuditStamp(author, columns.configZone().millis(row, 11)));
+        found.computeIfAbsent(row.key(), _ -> new HashMap<>()).put(rule.get().name(), release);
     }
 
     /** Writes a gray release to all tables that can hold it, and returns its id. */
@@ -145,10 +123,11 @@ final class GrayTables {
                 List<Long> old = ids(session, table, key, tenant, release.rule());
                 Row place =
                         new Row()
-                                .with("data_id", key.dataId())
-                                .with("group_id", key.group())
-                                .with("tenant_id", tenant)
-                                .time("gmt_create", release.created().atMillis(), zone);
+                                .key(key, tenant)
+                                .time(
+                                        "gmt_create",
+                                        release.created().atMillis(),
+                                        columns.configZone());
                 if (old.isEmpty()) {
                     written.add(batch.insert(table, place.and(row)));
                 } else {
@@ -229,7 +208,7 @@ final class GrayTables {
                         .with(
                                 "src_ip",
                                 columns.cut(table, "src_ip", release.modified().author().ip()))
-                        .time("gmt_modified", release.modified().atMillis(), zone);
+                        .time("gmt_modified", release.modified().atMillis(), columns.configZone());
         if (columns.has(table, "encrypted_data_key")) {
             row.with("encrypted_data_key", release.content().encryptedKey());
         }

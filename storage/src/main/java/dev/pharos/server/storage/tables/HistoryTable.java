@@ -6,7 +6,6 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Namespace;
 import dev.pharos.server.storage.connection.ColumnZone;
 import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Row;
@@ -82,7 +81,7 @@ public final class HistoryTable {
      *     gray release. This method updates the map.
      */
     private HistoryRow read(ResultRow row, Map<Release, AuditStamp> published) throws SQLException {
-        Release release = new Release(key(row), row.text(6));
+        Release release = new Release(row.key(), row.text(6));
         ExtInfo info = ExtInfo.read(row.text(7));
         HistoryRow.Operation operation = operation(row.text(8).strip());
         AuditStamp changed =
@@ -103,10 +102,6 @@ public final class HistoryTable {
                 row.optional(6).map(info::rule),
                 operation == HistoryRow.Operation.INSERT ? changed : info.published(previous),
                 changed);
-    }
-
-    private static ConfigKey key(ResultRow row) throws SQLException {
-        return new ConfigKey(Namespace.of(row.text(4)), row.text(3), row.text(2));
     }
 
     private static HistoryRow.Operation operation(String letter) {
@@ -134,7 +129,7 @@ public final class HistoryTable {
         return "SELECT "
                 + keyColumns
                 + ", content, "
-                + columns.orElse(NAME, "encrypted_data_key", "''")
+                + columns.dataKey(NAME)
                 + " FROM "
                 + columns.readable(NAME);
     }
@@ -142,7 +137,7 @@ public final class HistoryTable {
     private static HistoryRow.Body body(ResultRow row) throws SQLException {
         ExtInfo info = ExtInfo.read(row.text(7));
         return new HistoryRow.Body(
-                key(row),
+                row.key(),
                 ConfigContent.of(row.text(8), info.type(), row.text(9)),
                 info.metadata(row.optional(5)));
     }
@@ -190,9 +185,7 @@ public final class HistoryTable {
         Row values =
                 new Row()
                         .with("id", id)
-                        .with("data_id", row.key().dataId())
-                        .with("group_id", row.key().group())
-                        .with("tenant_id", tenant)
+                        .key(row.key(), tenant)
                         .with("app_name", row.metadata().app().orElse(""))
                         .with("content", change.body().content().text())
                         .with("md5", row.md5())

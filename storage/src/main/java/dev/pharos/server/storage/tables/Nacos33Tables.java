@@ -77,7 +77,7 @@ public record Nacos33Tables(Session session, TableColumns columns, boolean isOpe
      * node has used the database before.
      */
     public List<Finding> obstacles() throws SQLException {
-        return sign().isEmpty() || OwnTables.hasRun(session, columns)
+        return sign().isEmpty() || OwnTables.exist(session, columns)
                 ? List.of()
                 : find(_ -> "NOT " + PublicTenant.MIRROR_OF_PUBLIC);
     }
@@ -131,12 +131,9 @@ public record Nacos33Tables(Session session, TableColumns columns, boolean isOpe
     /** Returns the SQL for the left-over mirror rows of each table, to follow FROM. */
     Map<String, String> leftOverMirrors() {
         Map<String, String> all = new LinkedHashMap<>();
-        present()
-                .forEach(
-                        table ->
-                                all.put(
-                                        table.name(),
-                                        leftOver(table) + " AND " + PublicTenant.MIRROR_OF_PUBLIC));
+        for (Table table : present()) {
+            all.put(table.name(), leftOver(table) + " AND " + PublicTenant.MIRROR_OF_PUBLIC);
+        }
         return all;
     }
 

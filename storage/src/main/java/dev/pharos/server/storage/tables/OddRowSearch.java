@@ -4,248 +4,233 @@ import dev.pharos.core.access.Permission;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.DatabaseReport.OddRows;
+import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.dialect.PostgresqlDialect;
+import dev.pharos.server.storage.dialect.Dialect;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Finds unusual rows for {@code migrate check}, and says how a node treats them. Changes nothing.
  */
 final class OddRowSearch {
-
     private static final List<String> WITH_TENANT =
             List.of("config_info_gray", "config_info_beta", "config_info_tag", "his_config_info");
 
-    /**
-     * A kind of unusual rows that the inspection looks for, such as rows without an md5.
-     *
-     * @param from the part of the SQL query that follows the keyword FROM
-     */
-    private record Kind(Phrase name, String from, Phrase effect) {}
+    /** The start of a query whose first three columns name a configuration. See {@link #name}. */
+    private static final String SELECT_KEY =
+            "SELECT COALESCE(NULLIF(tenant_id, ''), 'public'), group_id, data_id, ";
 
-    private static final List<Kind> KINDS =
-            List.of(
-                    new Kind(
-                            new Phrase("no md5"),
-                            "config_info c WHERE md5 IS NULL OR md5 = ''",
-                            new Phrase("the md5 is computed from the content")),
-                    new Kind(
-                            new Phrase("namespace NULL"),
-                            "config_info c WHERE tenant_id IS NULL",
-                            new Phrase("these rows belong to the public namespace")),
-                    new Kind(
-                            new Phrase("no group"),
-                            "config_info c WHERE group_id IS NULL OR group_id = ''",
-                            new Phrase(
-                                    "these rows are kept but not served, because no client can"
-                                            + " request them")),
-                    new Kind(
-                            new Phrase("duplicates"),
-                            "config_info c WHERE EXISTS (SELECT 1 FROM config_info d WHERE"
-                                    + " c.data_id = d.data_id AND c.group_id = d.group_id AND"
-                                    + " COALESCE(c.tenant_id, '') = COALESCE(d.tenant_id, '')"
-                                    + " AND c.id > d.id)",
-                            new Phrase(
-                                    "the newest row is served; a change overwrites or deletes all"
-                                            + " rows of the configuration")),
-                    new Kind(
-                            new Phrase("public twins of Nacos 3"),
-                            "config_info c JOIN config_info d ON c.data_id = d.data_id AND"
-                                    + " c.group_id = d.group_id AND c.tenant_id = 'public' AND"
-                                    + " d.tenant_id = ''",
-                            new Phrase(
-                                    "the rows with tenant_id '' and 'public' count as one"
-                                            + " configuration, and Pharos updates both")),
-                    new Kind(
-                            new Phrase("public twins that differ"),
-                            "config_info c JOIN config_info d ON c.data_id = d.data_id AND"
-                                    + " c.group_id = d.group_id AND c.tenant_id = 'public' AND"
-                                    + " d.tenant_id = '' AND c.content <> d.content",
-                            new Phrase(
-                                    "Pharos serves the row that a user wrote, not the copy that"
-                                            + " Nacos 3 made. If users wrote both rows, Pharos"
-                                            + " serves the newer row")),
-                    new Kind(
-                            new Phrase("namespace without a row in tenant_info"),
-                            "config_info c WHERE tenant_id NOT IN ('', 'public') AND tenant_id NOT"
-                                    + " IN (SELECT tenant_id FROM tenant_info)",
-                            new Phrase(
-                                    "these configurations are served, but their namespace is"
-                                            + " missing from the list of namespaces")));
+    private static final Phrase MD5_COMPUTED = new Phrase("the md5 is computed from the content");
+    private static final Phrase ARE_PUBLIC =
+            new Phrase("these rows belong to the public namespace");
 
-    private OddRowSearch() {}
+    private final Session session;
+    private final TableColumns columns;
+    private final List<OddRows> found = new ArrayList<>();
 
-    static List<OddRows> findAll(Session session, TableColumns columns, Nacos33Tables newest)
-            throws SQLException {
-        List<OddRows> odd = new ArrayList<>();
-        for (Kind kind : columns.has(FormalTable.NAME) ? KINDS : List.<Kind>of()) {
-            if (columns.has("tenant_info") || !kind.from().contains("tenant_info")) {
-                find(session, kind).ifPresent(odd::add);
-            }
-        }
+    OddRowSearch(Session session, TableColumns columns) {
+        this.session = session;
+        this.columns = columns;
+    }
+
+    List<OddRows> findAll(Nacos33Tables newest) throws SQLException {
         if (columns.has(FormalTable.NAME)) {
-            findStaleMd5(session, columns).ifPresent(odd::add);
+            findConfigs();
+            findStaleMd5();
         }
         for (String table : WITH_TENANT) {
             if (columns.has(table)) {
-                find(
-                                session,
-                                new Kind(
-                                        new Phrase("namespace NULL in {table}")
-                                                .with("table", table),
-                                        table + " c WHERE tenant_id IS NULL",
-                                        new Phrase("these rows belong to the public namespace")))
-                        .ifPresent(odd::add);
+                count(
+                        new Phrase("namespace NULL in {table}").with("table", table),
+                        table + " c WHERE tenant_id IS NULL",
+                        ARE_PUBLIC);
             }
         }
         for (Map.Entry<String, String> mirrors : newest.leftOverMirrors().entrySet()) {
-            Phrase name = new Phrase("twin without its original in {table}");
-            Phrase effect =
+            count(
+                    new Phrase("twin without its original in {table}")
+                            .with("table", mirrors.getKey()),
+                    mirrors.getValue(),
                     new Phrase(
                             "these rows are kept but not served, because their originals were"
-                                    + " deleted");
-            find(
-                            session,
-                            new Kind(
-                                    name.with("table", mirrors.getKey()),
-                                    mirrors.getValue(),
-                                    effect))
-                    .ifPresent(odd::add);
+                                    + " deleted"));
         }
         if (columns.has(GrayTables.GRAY)) {
-            findUnknownRules(session, columns).ifPresent(odd::add);
+            findUnknownRules();
         }
         if (Nacos33Tables.hasAiResources(columns)) {
-            odd.addAll(findAiResources(session));
+            findAiResources();
         }
         if (columns.has("users")) {
-            findDuplicateUsers(session).ifPresent(odd::add);
+            findDuplicateUsers();
         }
-        UnreadableRows.find(session, columns).forEach(rows -> odd.add(describe(rows)));
-        Sequences.lagging(session).forEach(sequence -> odd.add(describe(sequence)));
+        UnreadableRows.find(session, columns).forEach(rows -> found.add(describe(rows)));
+        Sequences.lagging(session).forEach(sequence -> found.add(describe(sequence)));
         if (columns.has("permissions")) {
-            findExpressions(session).ifPresent(odd::add);
+            findExpressions();
         }
-        return odd;
+        return found;
     }
 
-    private static Optional<OddRows> find(Session session, Kind kind) throws SQLException {
-        return session
-                .query(
-                        "SELECT COUNT(*), MIN(CONCAT(COALESCE(NULLIF(c.tenant_id, ''), 'public'),"
-                                + " '/', COALESCE(c.group_id, ''), '/', c.data_id)) FROM "
-                                + kind.from(),
-                        row -> new OddRows(kind.name(), row.number(1), row.text(2), kind.effect()))
+    private void findConfigs() throws SQLException {
+        count(new Phrase("no md5"), "config_info c WHERE md5 IS NULL OR md5 = ''", MD5_COMPUTED);
+        count(new Phrase("namespace NULL"), "config_info c WHERE tenant_id IS NULL", ARE_PUBLIC);
+        count(
+                new Phrase("no group"),
+                "config_info c WHERE group_id IS NULL OR group_id = ''",
+                new Phrase(
+                        "these rows are kept but not served, because no client can request them"));
+        count(
+                new Phrase("duplicates"),
+                "config_info c WHERE EXISTS (SELECT 1 FROM config_info d WHERE c.data_id ="
+                        + " d.data_id AND c.group_id = d.group_id AND COALESCE(c.tenant_id, '') ="
+                        + " COALESCE(d.tenant_id, '') AND c.id > d.id)",
+                new Phrase(
+                        "the newest row is served; a change overwrites or deletes all rows of the"
+                                + " configuration"));
+        String twins =
+                "config_info c JOIN config_info d ON c.data_id = d.data_id AND c.group_id ="
+                        + " d.group_id AND c.tenant_id = 'public' AND d.tenant_id = ''";
+        count(
+                new Phrase("public twins of Nacos 3"),
+                twins,
+                new Phrase(
+                        "the rows with tenant_id '' and 'public' count as one configuration, and"
+                                + " Pharos updates both"));
+        count(
+                new Phrase("public twins that differ"),
+                twins + " AND c.content <> d.content",
+                new Phrase(
+                        "Pharos serves the row that a user wrote, not the copy that Nacos 3 made."
+                                + " If users wrote both rows, Pharos serves the newer row"));
+        if (columns.has("tenant_info")) {
+            count(
+                    new Phrase("namespace without a row in tenant_info"),
+                    "config_info c WHERE tenant_id NOT IN ('', 'public') AND tenant_id NOT IN"
+                            + " (SELECT tenant_id FROM tenant_info)",
+                    new Phrase(
+                            "these configurations are served, but their namespace is missing from"
+                                    + " the list of namespaces"));
+        }
+    }
+
+    /**
+     * Counts the rows of one kind in SQL, and reports them if there are any.
+     *
+     * @param from the part of the SQL query that follows the keyword FROM
+     */
+    private void count(Phrase kind, String from, Phrase effect) throws SQLException {
+        String sql =
+                "SELECT COUNT(*), MIN(CONCAT(COALESCE(NULLIF(c.tenant_id, ''), 'public'), '/',"
+                        + " COALESCE(c.group_id, ''), '/', c.data_id)) FROM ";
+        session
+                .query(sql + from, row -> new OddRows(kind, row.number(1), row.text(2), effect))
                 .stream()
-                .filter(one -> one.count() > 0)
-                .findFirst();
+                .filter(rows -> rows.count() > 0)
+                .forEach(found::add);
+    }
+
+    /** Reports the rows with these names, if there are any. The first row is the example. */
+    private void report(Phrase kind, List<String> names, Phrase effect) {
+        if (!names.isEmpty()) {
+            found.add(new OddRows(kind, names.size(), names.getFirst(), effect));
+        }
+    }
+
+    private static String name(ResultRow row) throws SQLException {
+        return row.text(1) + "/" + row.text(2) + "/" + row.text(3);
     }
 
     /**
      * Finds rows whose md5 does not match their content. The md5 is computed in Java, because MySQL
      * 9.6 has no MD5 function.
      */
-    private static Optional<OddRows> findStaleMd5(Session session, TableColumns columns)
-            throws SQLException {
+    private void findStaleMd5() throws SQLException {
         List<String> stale = new ArrayList<>();
+        String table = columns.readable(FormalTable.NAME);
         session.each(
-                "SELECT COALESCE(NULLIF(tenant_id, ''), 'public'), group_id, data_id, md5, content"
-                        + " FROM "
-                        + columns.readable(FormalTable.NAME)
-                        + " WHERE md5 <> '' AND group_id <> ''",
+                SELECT_KEY + "md5, content FROM " + table + " WHERE md5 <> '' AND group_id <> ''",
                 row -> {
                     if (!row.text(4).equals(ConfigContent.of(row.text(5), "", "").md5())) {
-                        stale.add(row.text(1) + "/" + row.text(2) + "/" + row.text(3));
+                        stale.add(name(row));
                     }
                 });
-        Phrase handling = new Phrase("the md5 is computed from the content");
-        return stale.stream()
-                .min(Comparator.naturalOrder())
-                .map(
-                        first ->
-                                new OddRows(
-                                        new Phrase("md5 of another content"),
-                                        stale.size(),
-                                        first,
-                                        handling));
+        report(
+                new Phrase("md5 of another content"),
+                stale.stream().sorted().toList(),
+                MD5_COMPUTED);
     }
 
-    private static Optional<OddRows> findUnknownRules(Session session, TableColumns columns)
-            throws SQLException {
+    private void findUnknownRules() throws SQLException {
         List<String> unknown = new ArrayList<>();
         session.each(
-                "SELECT COALESCE(NULLIF(tenant_id, ''), 'public'), group_id, data_id, gray_rule"
-                        + " FROM "
-                        + columns.readable(GrayTables.GRAY)
-                        + " ORDER BY id",
+                SELECT_KEY + "gray_rule FROM " + columns.readable(GrayTables.GRAY) + " ORDER BY id",
                 row -> {
                     if (GrayRuleJson.read(row.text(4)).isEmpty()) {
-                        unknown.add(row.text(1) + "/" + row.text(2) + "/" + row.text(3));
+                        unknown.add(name(row));
                     }
                 });
-        Phrase kind = new Phrase("gray release with an unknown rule");
-        Phrase effect =
+        report(
+                new Phrase("gray release with an unknown rule"),
+                unknown,
                 new Phrase(
                         "these rows are kept but not served, because they select clients neither by"
-                                + " address nor by tag");
-        return unknown.stream()
-                .findFirst()
-                .map(first -> new OddRows(kind, unknown.size(), first, effect));
+                                + " address nor by tag"));
     }
 
     /**
      * Counts the skills, prompts and agents of Nacos 3.2 and newer. MCP servers are left out,
      * because Nacos also stores them as configurations, from which Pharos serves them.
      */
-    private static List<OddRows> findAiResources(Session session) throws SQLException {
-        Phrase kind = new Phrase("{type} in ai_resource");
+    private void findAiResources() throws SQLException {
         Phrase effect =
                 new Phrase(
                         "these rows are kept but not served, because Pharos does not read this"
                                 + " table");
-        if (session.dialect() instanceof PostgresqlDialect
+        if (session.dialect() == Dialect.POSTGRESQL
                 && !session.hasRows(
                         "SELECT 1 WHERE has_table_privilege('ai_resource', 'SELECT')")) {
-            return List.of(
-                    new OddRows(
-                            new Phrase("table that this account cannot read"),
-                            1,
-                            "ai_resource",
-                            effect));
+            report(
+                    new Phrase("table that this account cannot read"),
+                    List.of("ai_resource"),
+                    effect);
+            return;
         }
-        return session.query(
+        session.each(
                 "SELECT type, COUNT(*), MIN(name) FROM ai_resource WHERE type <> 'mcp' GROUP BY"
                         + " type ORDER BY type",
-                row ->
-                        new OddRows(
-                                kind.with("type", row.text(1)),
-                                row.number(2),
-                                row.text(3),
-                                effect));
+                row -> {
+                    Phrase kind = new Phrase("{type} in ai_resource").with("type", row.text(1));
+                    found.add(new OddRows(kind, row.number(2), row.text(3), effect));
+                });
     }
 
-    private static Optional<OddRows> findDuplicateUsers(Session session) throws SQLException {
-        List<String> names =
-                session.query(
-                        "SELECT username FROM users GROUP BY username"
-                                + " HAVING COUNT(DISTINCT password) > 1 ORDER BY username",
-                        row -> row.text(1));
-        Phrase effect =
+    private void findDuplicateUsers() throws SQLException {
+        String sql =
+                "SELECT username FROM users GROUP BY username HAVING COUNT(DISTINCT password) > 1"
+                        + " ORDER BY username";
+        report(
+                new Phrase("duplicate users"),
+                session.query(sql, row -> row.text(1)),
                 new Phrase(
                         "only one of the passwords works; set a new password, which goes into all"
-                                + " rows");
-        return names.stream()
-                .findFirst()
-                .map(
-                        name ->
-                                new OddRows(
-                                        new Phrase("duplicate users"), names.size(), name, effect));
+                                + " rows"));
+    }
+
+    private void findExpressions() throws SQLException {
+        List<String> all =
+                session.query(
+                        "SELECT resource FROM permissions ORDER BY resource", row -> row.text(1));
+        report(
+                new Phrase("permission with a regular expression"),
+                all.stream().filter(Permission::isExpression).toList(),
+                new Phrase(
+                        "Pharos treats only * as a wildcard, so these permissions grant less access"
+                                + " than they do in Nacos"));
     }
 
     private static OddRows describe(UnreadableRows rows) {
@@ -266,19 +251,5 @@ final class OddRowSearch {
                                         + " to {highest}")
                         .with("last", sequence.last())
                         .with("highest", sequence.highestId()));
-    }
-
-    private static Optional<OddRows> findExpressions(Session session) throws SQLException {
-        String sql = "SELECT resource FROM permissions ORDER BY resource";
-        List<String> found =
-                session.query(sql, row -> row.text(1)).stream()
-                        .filter(Permission::isExpression)
-                        .toList();
-        Phrase kind = new Phrase("permission with a regular expression");
-        Phrase effect =
-                new Phrase(
-                        "Pharos treats only * as a wildcard, so these permissions grant less access"
-                                + " than they do in Nacos");
-        return found.stream().findFirst().map(one -> new OddRows(kind, found.size(), one, effect));
     }
 }

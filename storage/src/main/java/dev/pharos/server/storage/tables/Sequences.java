@@ -3,7 +3,6 @@ package dev.pharos.server.storage.tables;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.dialect.PostgresqlDialect;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -38,6 +37,30 @@ public final class Sequences {
      */
     private static final long SKIPPED_MAX = 500_000;
 
+    /**
+     * A query for the last value of the sequence that its parameter names. A new or restarted
+     * sequence gives null.
+     */
+    private static final String LAST_VALUE = "SELECT pg_sequence_last_value(?::regclass)";
+
+    /** A query that takes a number of values from a sequence. It needs only the privilege USAGE. */
+    private static final String SKIP_VALUES =
+            "SELECT MAX(nextval(?::regclass)) FROM generate_series(1, ?)";
+
+    /**
+     * A query that takes a sequence and a privilege. The result is 1 if the account has that
+     * privilege.
+     */
+    private static final String HAS_PRIVILEGE = "SELECT has_sequence_privilege(?, ?)::int";
+
+    /** A query for the statement that grants a privilege on a sequence to the account. */
+    private static final String GRANT =
+            "SELECT format('GRANT %s ON SEQUENCE %s.%I TO %I;', ?, relnamespace::regnamespace,"
+                    + " relname, current_user) FROM pg_class WHERE oid = ?::regclass";
+
+    /** A query that sets the last value of a sequence. It needs the privilege UPDATE. */
+    private static final String SET_VALUE = "SELECT setval(?::regclass, ?)";
+
     private record Sequence(String table, String column, String name) {}
 
     /** A sequence whose last value is lower than the highest id in its table. */
@@ -59,7 +82,7 @@ public final class Sequences {
     }
 
     private static boolean may(Session session, String privilege, String name) throws SQLException {
-        return session.number(PostgresqlDialect.HAS_PRIVILEGE, name, privilege) == 1;
+        return session.number(HAS_PRIVILEGE, name, privilege) == 1;
     }
 
     /**
@@ -103,8 +126,7 @@ public final class Sequences {
 
     private static String grant(Session session, String privilege, String name)
             throws SQLException {
-        return session.query(PostgresqlDialect.GRANT, row -> row.text(1), privilege, name)
-                .getFirst();
+        return session.query(GRANT, row -> row.text(1), privilege, name).getFirst();
     }
 
     /** Returns the sequences that are behind. Changes nothing. */
@@ -126,7 +148,7 @@ public final class Sequences {
 
     /** Returns the value before the next value of a sequence, or 0 if that value is unknown. */
     private static long lastValue(Session session, String name) throws SQLException {
-        long last = session.number(PostgresqlDialect.LAST_VALUE, name);
+        long last = session.number(LAST_VALUE, name);
         return last == 0 && may(session, "SELECT", name)
                 ? session.number("SELECT last_value - 1 FROM " + name)
                 : last;
@@ -136,12 +158,12 @@ public final class Sequences {
     public static void advance(Session session) throws SQLException {
         for (Lagging sequence : lagging(session)) {
             // Takes one value first, because the position of a restarted sequence may be unknown.
-            long next = session.number(PostgresqlDialect.SKIP_VALUES, sequence.name(), 1);
+            long next = session.number(SKIP_VALUES, sequence.name(), 1);
             long distance = sequence.highestId() - next;
             if (distance > SKIPPED_MAX) {
-                session.number(PostgresqlDialect.SET_VALUE, sequence.name(), sequence.highestId());
+                session.number(SET_VALUE, sequence.name(), sequence.highestId());
             } else if (distance > 0) {
-                session.number(PostgresqlDialect.SKIP_VALUES, sequence.name(), distance);
+                session.number(SKIP_VALUES, sequence.name(), distance);
             }
             if (distance >= 0) {
                 LOG.info(

@@ -86,10 +86,9 @@ public final class TableComparison {
         TableColumns columns = TableColumns.read(session);
         this.unreadable = UnreadableRows.find(session, columns);
         Tables tables = Tables.open(session, columns);
-        tables.formal()
-                .summaries(session, depth == Depth.CONTENT, depth == Depth.LENGTH, this::add);
-        tables.grays(session).forEach(one -> put(others, one.key(), one.release()));
-        tables.namespaces(session).forEach(one -> put(others, one));
+        tables.formal.summaries(session, depth == Depth.CONTENT, depth == Depth.LENGTH, this::add);
+        tables.gray.all(session).forEach((key, grays) -> put(others, key, grays));
+        tables.namespaces.all(session).forEach(one -> put(others, one));
     }
 
     /** Returns the rows that the comparison leaves out, as a node does. */
@@ -110,7 +109,7 @@ public final class TableComparison {
         Map<Item, String> ours = new HashMap<>();
         state.namespaces().forEach(one -> put(ours, one));
         for (ConfigView view : state.views()) {
-            view.grays().forEach(gray -> put(ours, view.key(), gray));
+            put(ours, view.key(), view.grays());
             if (view.formal().isPresent() && !ignored.contains(view.key())) {
                 unknown.remove(view.key());
                 FormalTable.Summary row = rows.get(view.key());
@@ -152,8 +151,10 @@ public final class TableComparison {
                 .equals(List.of(content.text()));
     }
 
-    private static void put(Map<Item, String> items, ConfigKey key, GrayRelease gray) {
-        items.put(new Item(key, gray.rule().name()), gray.rule() + gray.content().md5());
+    private static void put(Map<Item, String> items, ConfigKey key, List<GrayRelease> grays) {
+        for (GrayRelease gray : grays) {
+            items.put(new Item(key, gray.rule().name()), gray.rule() + gray.content().md5());
+        }
     }
 
     private static void put(Map<Item, String> items, NamespaceDefinition one) {

@@ -36,7 +36,6 @@ import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.connection.WriteBatch;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +45,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads and changes the configurations in Nacos' tables.
@@ -55,11 +55,14 @@ import java.util.function.UnaryOperator;
  * same effect as on a node that stores its configurations in the Raft log.
  */
 public final class Tables {
+    private static final SortedMap<Capacity.Scope, Capacity> NO_CAPACITIES =
+            Collections.emptySortedMap();
+
     private final PublicTenant tenants;
-    private final FormalTable formal;
-    private final GrayTables gray;
+    final FormalTable formal;
+    final GrayTables gray;
     private final HistoryTable history;
-    private final NamespaceTable namespaces;
+    final NamespaceTable namespaces;
     private final CapacityTables capacities;
     private final List<ContentTable> contents;
     private boolean areSequencesChecked;
@@ -85,16 +88,8 @@ public final class Tables {
         return new Tables(columns, new PublicTenant(hasNamedPublic));
     }
 
-    FormalTable formal() {
-        return formal;
-    }
-
     public static boolean isEmpty(Session session, String table) throws SQLException {
         return !session.hasRows("SELECT 1 FROM " + table + " LIMIT 1");
-    }
-
-    HistoryTable history() {
-        return history;
     }
 
     /**
@@ -113,17 +108,14 @@ public final class Tables {
                                 row.config().key(),
                                 new FormalTable.Stored(row.tenant(), pool.apply(row.config())),
                                 BinaryOperator.maxBy(FormalTable.PREFERENCE)));
-        Map<ConfigKey, List<GrayRelease>> grays = new HashMap<>();
-        for (GrayTables.Stored one : gray.all(session)) {
-            grays.computeIfAbsent(one.key(), _ -> new ArrayList<>()).add(one.release());
-        }
+        Map<ConfigKey, List<GrayRelease>> grays = gray.all(session);
         List<ConfigView> views = new ArrayList<>();
-        chosen.forEach(
-                (key, row) -> {
-                    List<GrayRelease> own = grays.remove(key);
-                    own = own == null ? List.of() : typed(own, row.config().content().type());
-                    views.add(new ConfigView(key, Optional.of(row.config()), own, revision));
-                });
+        for (FormalTable.Stored row : chosen.values()) {
+            Configuration config = row.config();
+            List<GrayRelease> own = typed(grays.remove(config.key()), config.content().type());
+            views.add(new ConfigView(config.key(), Optional.of(config), own, revision));
+        }
+
         grays.forEach(
                 (key, own) -> views.add(new ConfigView(key, Optional.empty(), own, revision)));
         List<HistoryRow> rows = history.newest(session);
@@ -136,20 +128,12 @@ public final class Tables {
                 capacities.all(session));
     }
 
-    List<GrayTables.Stored> grays(Session session) throws SQLException {
-        return gray.all(session);
-    }
-
-    List<NamespaceDefinition> namespaces(Session session) throws SQLException {
-        return namespaces.all(session);
-    }
-
     /**
      * Sets the content type of gray releases to the type of the configuration's main version. The
      * tables of gray releases have no type column.
      */
-    private static List<GrayRelease> typed(List<GrayRelease> releases, String type) {
-        return releases.stream().map(one -> typed(one, type)).toList();
+    private static List<GrayRelease> typed(@Nullable List<GrayRelease> all, String type) {
+        return all == null ? List.of() : all.stream().map(one -> typed(one, type)).toList();
     }
 
     private static GrayRelease typed(GrayRelease one, String type) {
@@ -241,7 +225,7 @@ public final class Tables {
         boolean isOfRequest = set.publication() != 0;
         PublicationReceipt last =
                 isOfRequest ? ReceiptRow.read(to.session()) : PublicationReceipt.NONE;
-        Optional<Fault> refusal = state(views, last).refusal(set);
+        Optional<Fault> refusal = state(1, views, List.of(), NO_CAPACITIES, last).refusal(set);
         if (refusal.isEmpty() && isOfRequest) {
             ReceiptRow.write(to.batch(), new PublicationReceipt(set.publication(), true));
         }
@@ -250,26 +234,14 @@ public final class Tables {
 
     private static WrittenChange cancel(Transaction to, CancelPublication cancel, long revision)
             throws SQLException {
-        ConfigState state = state(List.of(), ReceiptRow.read(to.session()));
+        PublicationReceipt last = ReceiptRow.read(to.session());
+        ConfigState state = state(1, List.of(), List.of(), NO_CAPACITIES, last);
         ConfigOutcome outcome = state.apply(cancel);
         if (outcome instanceof ConfigOutcome.Refused) {
             return WrittenChange.refused(outcome);
         }
         ReceiptRow.write(to.batch(), state.receipt());
         return done(revision, RowId.of(0), RowId.of(0), cancel);
-    }
-
-    private static ConfigState state(List<ConfigView> views, PublicationReceipt receipt) {
-        ConfigState state = new ConfigState();
-        state.restore(
-                new Snapshot(
-                        new Snapshot.Counters(0, 0, 0),
-                        views,
-                        List.of(),
-                        List.of(),
-                        Collections.emptySortedMap(),
-                        receipt));
-        return state;
     }
 
     /**
@@ -288,19 +260,16 @@ public final class Tables {
                 new ConfigOutcome.Done(revision), revision, id, row, command.atMillis());
     }
 
+    /** Creates a state that has only the given rows, and whose next change gets this revision. */
     private static ConfigState state(
             long revision,
-            Collection<ConfigView> views,
-            Collection<NamespaceDefinition> namespaces,
-            SortedMap<Capacity.Scope, Capacity> capacities) {
+            List<ConfigView> views,
+            List<NamespaceDefinition> namespaces,
+            SortedMap<Capacity.Scope, Capacity> capacities,
+            PublicationReceipt receipt) {
         ConfigState state = new ConfigState();
-        state.restore(
-                new Snapshot(
-                        new Snapshot.Counters(revision - 1, 0, 0),
-                        List.copyOf(views),
-                        List.of(),
-                        List.copyOf(namespaces),
-                        capacities));
+        Snapshot.Counters counters = new Snapshot.Counters(revision - 1, 0, 0);
+        state.restore(new Snapshot(counters, views, List.of(), namespaces, capacities, receipt));
         return state;
     }
 
@@ -318,7 +287,7 @@ public final class Tables {
                         isGray ? gray.lock(to.session(), key) : List.of(),
                         revision - 1);
         ConfigState state =
-                state(revision, List.of(before), List.of(), Collections.emptySortedMap());
+                state(revision, List.of(before), List.of(), NO_CAPACITIES, PublicationReceipt.NONE);
         ConfigOutcome outcome = state.apply(command);
         if (outcome instanceof ConfigOutcome.Refused) {
             return WrittenChange.refused(outcome);
@@ -366,7 +335,8 @@ public final class Tables {
             Transaction to, Namespace namespace, ConfigCommand command, long revision)
             throws SQLException {
         List<NamespaceDefinition> before = namespaces.lock(to.session(), namespace);
-        ConfigState state = state(revision, List.of(), before, Collections.emptySortedMap());
+        ConfigState state =
+                state(revision, List.of(), before, NO_CAPACITIES, PublicationReceipt.NONE);
         ConfigOutcome outcome = state.apply(command);
         if (outcome instanceof ConfigOutcome.Refused) {
             return WrittenChange.refused(outcome);
@@ -385,7 +355,7 @@ public final class Tables {
     private WrittenChange limit(Transaction to, LimitCapacity command, long revision)
             throws SQLException {
         SortedMap<Capacity.Scope, Capacity> before = capacities.lock(to.session(), command.scope());
-        ConfigState state = state(revision, List.of(), List.of(), before);
+        ConfigState state = state(revision, List.of(), List.of(), before, PublicationReceipt.NONE);
         state.apply(command);
         for (Map.Entry<Capacity.Scope, Capacity> entry : state.capacities().entrySet()) {
             capacities.write(

@@ -2,7 +2,7 @@ package dev.pharos.server.storage.tables;
 
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.dialect.PostgresqlDialect;
+import dev.pharos.server.storage.dialect.Dialect;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ public record UnreadableRows(String table, long count, String first) {
                 all.addAll(
                         session.query(
                                 "SELECT COUNT(*), MIN(%s) FROM %s WHERE NOT %s HAVING COUNT(*) > 0"
-                                        .formatted(id, table, PostgresqlDialect.isUtf8(table)),
+                                        .formatted(id, table, Dialect.isUtf8(table)),
                                 row ->
                                         new UnreadableRows(
                                                 table, row.number(1), id + "=" + row.number(2))));

@@ -27,7 +27,14 @@ final class PoolSettingsTest {
                         "max-active",
                         "9");
         StorageSettings settings =
-                new StorageSettings(List.of(database), pool, Duration.ofSeconds(1), 1, 1);
+                new StorageSettings(
+                        List.of(database),
+                        pool,
+                        Duration.ofSeconds(1),
+                        1,
+                        1,
+                        StorageSettings.POLL,
+                        false);
 
         HikariConfig config = PoolSettings.of(settings, database);
         assertThat(config.getMaximumPoolSize()).isEqualTo(7);
@@ -43,7 +50,14 @@ final class PoolSettingsTest {
                         new StorageSettings.Database("jdbc:mysql://127.0.0.1/nacos", "", ""),
                         new StorageSettings.Database("mysql", "", ""));
         StorageSettings settings =
-                new StorageSettings(databases, Map.of(), Duration.ofSeconds(1), 1, 1);
+                new StorageSettings(
+                        databases,
+                        Map.of(),
+                        Duration.ofSeconds(1),
+                        1,
+                        1,
+                        StorageSettings.POLL,
+                        false);
         assertThatThrownBy(() -> Databases.check(settings)).hasMessageStartingWith("db.url.1: ");
     }
 }
