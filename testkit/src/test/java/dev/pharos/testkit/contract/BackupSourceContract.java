@@ -75,7 +75,7 @@ final class BackupSourceContract {
         }
 
         NodeSnapshotSource files() {
-            return new NodeSnapshotSource(stateMachines, historyFiles);
+            return new NodeSnapshotSource(stateMachines, historyFiles, Subjects.STANDARD);
         }
     }
 

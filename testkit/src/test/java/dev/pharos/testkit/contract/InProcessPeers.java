@@ -35,7 +35,8 @@ public final class InProcessPeers {
                         Phrase.of("test"),
                         Optional.of("secret"),
                         Duration.ofSeconds(1),
-                        Duration.ofSeconds(10));
+                        Duration.ofSeconds(10),
+                        Optional.empty());
         NodeAddress nowhere = new NodeAddress("127.0.0.1", 1);
         long boot = runtime.random().nextLong();
         return open(runtime, settings, new Handshake(id, boot, Optional.empty(), nowhere, 2, 3));

@@ -1,5 +1,6 @@
 package dev.pharos.testkit.contract;
 
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.cluster.raft.member.ClusterAccess;
@@ -75,6 +76,7 @@ final class RaftLogs {
                         new SegmentLogStorage(
                                 folder, new SegmentLogSettings(1 << 20), meter, diskSpace),
                 cluster,
-                meter);
+                meter,
+                Subjects.STANDARD);
     }
 }

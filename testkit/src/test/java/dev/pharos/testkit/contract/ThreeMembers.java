@@ -79,7 +79,10 @@ final class ThreeMembers implements AutoCloseable {
                 SeedListWatcher.open(
                         runtime,
                         new SeedListWatcher.Settings(
-                                new SeedListWatcher.Location.InKey("test", list()), 1, 0),
+                                new SeedListWatcher.Location.InKey(Phrase.of("test"), list()),
+                                1,
+                                0,
+                                Optional.empty()),
                         _ -> List.of());
         ClusterStateFile stateFile = ClusterStateFile.open(home.resolve("cluster"));
         ClusterMembership membership =
@@ -111,7 +114,8 @@ final class ThreeMembers implements AutoCloseable {
                 Phrase.of("test"),
                 Optional.of("secret"),
                 Duration.ofMillis(200),
-                Duration.ofSeconds(5));
+                Duration.ofSeconds(5),
+                Optional.empty());
     }
 
     /** Stops the node at a place in the list. */

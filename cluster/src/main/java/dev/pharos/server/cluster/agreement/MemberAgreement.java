@@ -9,9 +9,9 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingWatch;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * Compares this node with the other members. It reports different configuration stores, different
  * shared settings, and unreachable gRPC ports. Thread-safe.
  */
-public final class MemberAgreement implements AutoCloseable {
+public final class MemberAgreement implements MembershipObserver, AutoCloseable {
     /**
      * A difference between members is reported to the operator only after it has lasted for this
      * many checks. The delay is needed because the status reports of members take a moment to
@@ -31,7 +31,7 @@ public final class MemberAgreement implements AutoCloseable {
     private final StoreAgreement store;
     private final Findings findings;
     private final GrpcPortCheck grpcPorts;
-    private final List<FindingWatch> watches;
+    private final List<FindingWatch> watches = new CopyOnWriteArrayList<>();
     private volatile boolean isServing;
 
     /**
@@ -54,14 +54,14 @@ public final class MemberAgreement implements AutoCloseable {
         BooleanSupplier isSteady = () -> membership.isSteady() && grpcPorts.areAllOpen();
         // Each check runs in its own FindingWatch, so that a check that waits for the network does
         // not delay the other checks.
-        List<FindingWatch> started = new ArrayList<>();
+
         for (var check : checks) {
             Supplier<List<Finding>> current =
                     () -> check.apply(membership.currentStatus().observation());
-            started.add(FindingWatch.start(runtime, findings, LASTING_CHECKS, current, isSteady));
+            watches.add(FindingWatch.start(runtime, findings, LASTING_CHECKS, current, isSteady));
         }
-        this.watches = List.copyOf(started);
-        membership.setObserver(new Observer());
+
+        membership.setObserver(this);
     }
 
     /** Tells the other members whether this node's ports for clients are open. */
@@ -74,25 +74,23 @@ public final class MemberAgreement implements AutoCloseable {
         watches.forEach(FindingWatch::close);
     }
 
-    private final class Observer implements MembershipObserver {
-        @Override
-        public void observe(ClusterObservation observation) {
-            store.observe(observation);
-        }
+    @Override
+    public void observe(ClusterObservation observation) {
+        store.observe(observation);
+    }
 
-        @Override
-        public Optional<NodeDetails> details() {
-            return Optional.of(
-                    new NodeDetails(
-                            store.report(),
-                            isServing,
-                            grpcPorts.unreached(),
-                            Optional.of(findings.now())));
-        }
+    @Override
+    public Optional<NodeDetails> details() {
+        return Optional.of(
+                new NodeDetails(
+                        store.report(),
+                        isServing,
+                        grpcPorts.unreached(),
+                        Optional.of(findings.now())));
+    }
 
-        @Override
-        public Optional<Fault> storeMismatch() {
-            return store.mismatch().map(Fault.class::cast);
-        }
+    @Override
+    public Optional<Fault> storeMismatch() {
+        return store.mismatch().map(Fault.class::cast);
     }
 }

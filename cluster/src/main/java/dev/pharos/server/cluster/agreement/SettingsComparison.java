@@ -99,21 +99,18 @@ final class SettingsComparison {
     private static Finding finding(
             SharedSetting setting, Map<NodeAddress, Map<String, String>> byNode) {
         Map<String, List<NodeAddress>> byValue = new LinkedHashMap<>();
-        byNode.forEach(
-                (node, values) ->
-                        byValue.computeIfAbsent(
-                                        values.getOrDefault(setting.name(), setting.value()),
-                                        _ -> new ArrayList<>())
-                                .add(node));
+        for (Map.Entry<NodeAddress, Map<String, String>> node : byNode.entrySet()) {
+            String value = node.getValue().getOrDefault(setting.name(), setting.value());
+            byValue.computeIfAbsent(value, _ -> new ArrayList<>()).add(node.getKey());
+        }
+        boolean isShown = setting.secrecy() == SharedSetting.Secrecy.PUBLIC;
         List<Phrase> groups = new ArrayList<>();
-        byValue.forEach(
-                (value, nodes) -> {
-                    Phrase hidden = groups.isEmpty() ? ONE_VALUE : OTHER_VALUE;
-                    boolean isShown = setting.secrecy() == SharedSetting.Secrecy.PUBLIC;
-                    groups.add(
-                            VALUE_ON.with("value", isShown ? value : hidden)
-                                    .with("nodes", Phrase.list(nodes)));
-                });
+        for (Map.Entry<String, List<NodeAddress>> group : byValue.entrySet()) {
+            Phrase hidden = groups.isEmpty() ? ONE_VALUE : OTHER_VALUE;
+            groups.add(
+                    VALUE_ON.with("value", isShown ? group.getKey() : hidden)
+                            .with("nodes", Phrase.list(group.getValue())));
+        }
         FindingKind kind =
                 setting.guardsAccess() ? FindingKind.SECURITY_DIFFERS : FindingKind.SETTING_DIFFERS;
         return kind.at(setting.name()).with("values", Phrase.clauses(groups));

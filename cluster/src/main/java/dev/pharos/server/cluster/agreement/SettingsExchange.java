@@ -4,7 +4,6 @@ import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -35,9 +34,6 @@ final class SettingsExchange {
 
     SettingsExchange(List<SharedSetting> own) {
         this.own = own;
-        own.stream()
-                .filter(SettingsExchange::isBlinded)
-                .forEach(setting -> keys.put(setting.name(), new BlindingKey()));
     }
 
     /**
@@ -49,7 +45,7 @@ final class SettingsExchange {
     }
 
     private BlindingKey keyOf(SharedSetting setting) {
-        return Objects.requireNonNull(keys.get(setting.name()));
+        return keys.computeIfAbsent(setting.name(), _ -> new BlindingKey());
     }
 
     private Map<String, String> blindedSecrets() {

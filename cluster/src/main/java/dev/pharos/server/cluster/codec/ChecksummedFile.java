@@ -47,10 +47,15 @@ public record ChecksummedFile(Path file, Kind kind) {
         }
     }
 
+    /** Passes the parts of a file to a consumer, in order. */
+    public interface Content {
+        void forEach(Consumer<byte[]> parts) throws IOException;
+    }
+
     /**
      * Replaces the file atomically. If the process crashes, either the old or the new file remains.
      */
-    public void replace(Consumer<Consumer<byte[]>> parts) throws IOException {
+    public void replace(Content parts) throws IOException {
         AtomicFile.replace(file, next -> new ChecksummedFile(next, kind).write(parts));
     }
 
@@ -58,14 +63,14 @@ public record ChecksummedFile(Path file, Kind kind) {
      * Writes the file with all parts that {@code parts} supplies. The caller must sync the file to
      * disk.
      */
-    public void write(Consumer<Consumer<byte[]>> parts) throws IOException {
+    public void write(Content parts) throws IOException {
         try (DataOutputStream out =
                 new DataOutputStream(
                         new BufferedOutputStream(Files.newOutputStream(file), BUFFER_BYTES))) {
             out.writeLong(kind.magic());
             out.writeInt(kind.version());
             int[] count = {0};
-            parts.accept(
+            parts.forEach(
                     part -> {
                         writePart(out, part);
                         count[0]++;
@@ -88,7 +93,7 @@ public record ChecksummedFile(Path file, Kind kind) {
     }
 
     /**
-     * Reads the file, part by part.
+     * Reads the file, part by part. Each buffer wraps a whole array of its own.
      *
      * @throws IOException if the file is invalid. Its one-line message names the file, the position
      *     and the problem.
@@ -125,28 +130,25 @@ public record ChecksummedFile(Path file, Kind kind) {
         int count = 0;
         for (int length = in.readInt(); length != END; length = in.readInt()) {
             if (length <= 0) {
-                throw new PhrasedException(
-                        damagedAt(
-                                at,
-                                new Phrase("part {part} has the invalid length {length}")
-                                        .with("part", count)
-                                        .with("length", length)));
+                throw damaged(
+                        at,
+                        new Phrase("part {part} has the invalid length {length}")
+                                .with("part", count)
+                                .with("length", length));
             }
             int checksum = in.readInt();
             byte[] part = in.readNBytes(length);
             if (part.length != length) {
-                throw new PhrasedException(
-                        damagedAt(
-                                at,
-                                new Phrase("the file ends in the middle of part {part}")
-                                        .with("part", count)));
+                throw damaged(
+                        at,
+                        new Phrase("the file ends in the middle of part {part}")
+                                .with("part", count));
             }
             if (checksum(part) != checksum) {
-                throw new PhrasedException(
-                        damagedAt(
-                                at,
-                                new Phrase("the checksum of part {part} does not match")
-                                        .with("part", count)));
+                throw damaged(
+                        at,
+                        new Phrase("the checksum of part {part} does not match")
+                                .with("part", count));
             }
             try {
                 parts.accept(ByteBuffer.wrap(part));
@@ -158,13 +160,16 @@ public record ChecksummedFile(Path file, Kind kind) {
         }
         int promised = in.readInt();
         if (promised != count) {
-            throw new PhrasedException(
-                    damagedAt(
-                            at,
-                            new Phrase("it has {count} of {promised} parts")
-                                    .with("count", count)
-                                    .with("promised", promised)));
+            throw damaged(
+                    at,
+                    new Phrase("it has {count} of {promised} parts")
+                            .with("count", count)
+                            .with("promised", promised));
         }
+    }
+
+    private IOException damaged(long offset, Phrase problem) {
+        return new PhrasedException(damagedAt(offset, problem));
     }
 
     private Phrase damagedAt(long offset, Phrase problem) {

@@ -52,9 +52,9 @@ public final class ClusterCheck {
     }
 
     List<Finding> run() {
-        ClusterMembership.MembershipStatus status = membership.currentStatus();
+        MembershipStatus status = membership.currentStatus();
         if (membership.removedReason().isPresent()) {
-            return List.of(NoLeaderReason.explain(status).finding());
+            return List.of(status.explainNoLeader().finding());
         }
         ClusterObservation observation = status.observation();
         List<Finding> all = new ArrayList<>(new ClusterFindings(observation).all(runtime.millis()));
@@ -68,7 +68,7 @@ public final class ClusterCheck {
         }
         all.addAll(obstacles);
         if (!observation.hasLeader()) {
-            all.add(NoLeaderReason.explain(status).finding());
+            all.add(status.explainNoLeader().finding());
         } else {
             countElection(observation.own().status().orElseThrow().term());
         }

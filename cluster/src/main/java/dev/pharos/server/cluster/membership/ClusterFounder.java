@@ -90,18 +90,17 @@ final class ClusterFounder {
             formation = now;
             log(now);
         }
-        switch (now) {
-            case ClusterFormation.Waiting _,
-                    ClusterFormation.AwaitStability _,
-                    ClusterFormation.Refuse _ -> {}
-            case ClusterFormation.Found _ -> found(group);
-            case ClusterFormation.Join join -> {
-                parts.stateFile()
-                        .write(parts.stateFile().content().in(Stage.JOINING, join.cluster()));
-                parts.connections().setCluster(join.cluster());
-                group.join();
-            }
+        if (now instanceof ClusterFormation.Found) {
+            found(group);
+        } else if (now instanceof ClusterFormation.Join(String cluster)) {
+            enter(Stage.JOINING, cluster);
+            group.join();
         }
+    }
+
+    private void enter(Stage stage, String cluster) throws IOException {
+        parts.stateFile().write(parts.stateFile().content().in(stage, cluster));
+        parts.connections().setCluster(cluster);
     }
 
     private static void log(ClusterFormation now) {
@@ -129,8 +128,7 @@ final class ClusterFounder {
         String id = HexFormat.of().toHexDigits(runtime.random().nextLong());
         LOG.info("founding cluster={}", id);
         parts.foundingHook().run();
-        parts.stateFile().write(parts.stateFile().content().in(Stage.FOUNDING, id));
-        parts.connections().setCluster(id);
+        enter(Stage.FOUNDING, id);
         group.bootstrap();
     }
 }

@@ -30,28 +30,14 @@ import java.util.stream.Stream;
  * Executes the maintenance commands that operators send to this node, such as a leader transfer or
  * a drain.
  */
-public final class ClusterMaintenance implements Maintenance {
+public record ClusterMaintenance(
+        NodeRuntime runtime, ClusterMembership membership, TroubleHandler trouble, RaftControl raft)
+        implements Maintenance {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(50);
 
     /** How many times this node checks for the new leader after a transfer, before it gives up. */
     private static final int POLLS_MAX = 100;
-
-    private final NodeRuntime runtime;
-    private final ClusterMembership membership;
-    private final TroubleHandler trouble;
-    private final RaftControl raft;
-
-    private ClusterMaintenance(
-            NodeRuntime runtime,
-            ClusterMembership membership,
-            TroubleHandler trouble,
-            RaftControl raft) {
-        this.runtime = runtime;
-        this.membership = membership;
-        this.trouble = trouble;
-        this.raft = raft;
-    }
 
     /** Creates the instance, and starts to handle leader transfer requests from other nodes. */
     public static ClusterMaintenance open(
@@ -92,7 +78,7 @@ public final class ClusterMaintenance implements Maintenance {
                     target.problem().isEmpty()
                             ? new Phrase("it is not a follower")
                             : target.problem();
-            throw refused(
+            throw FaultException.unavailable(
                     new Phrase("node {address} cannot lead: {problem}")
                             .with("address", target.address())
                             .with("problem", problem),
@@ -114,20 +100,16 @@ public final class ClusterMaintenance implements Maintenance {
                         PeerNetwork.Topic.LEADER_TRANSFER,
                         message,
                         TIMEOUT)
-                .exceptionally(
-                        failure -> {
-                            throw refused(
-                                    new Phrase(
-                                                    "the leader {address} did not transfer the"
-                                                            + " leadership: {reason}")
-                                            .with("address", leader.address())
-                                            .with(
-                                                    "reason",
-                                                    Phrase.messageOf(StageFailures.cause(failure))),
-                                    new Phrase(
-                                            "try again, or run pharos cluster transfer-leader on"
-                                                    + " the leader"));
-                        });
+                .exceptionallyCompose(
+                        failure -> CompletableFuture.failedStage(notTransferred(leader, failure)));
+    }
+
+    private static FaultException notTransferred(Node leader, Throwable failure) {
+        return FaultException.unavailable(
+                new Phrase("the leader {address} did not transfer the leadership: {reason}")
+                        .with("address", leader.address())
+                        .with("reason", Phrase.messageOf(StageFailures.cause(failure))),
+                new Phrase("try again, or run pharos cluster transfer-leader on the leader"));
     }
 
     private CompletionStage<NodeAddress> awaitLeader(
@@ -136,7 +118,7 @@ public final class ClusterMaintenance implements Maintenance {
             done.complete(target.address());
         } else if (polls == 0) {
             done.completeExceptionally(
-                    refused(
+                    FaultException.unavailable(
                             new Phrase("node {address} did not become the leader in time")
                                     .with("address", target.address()),
                             new Phrase("check the nodes with pharos status")));
@@ -160,7 +142,7 @@ public final class ClusterMaintenance implements Maintenance {
                 .or(() -> Optional.of(cluster.ownNode()).filter(ClusterMaintenance::isFitFollower))
                 .orElseThrow(
                         () ->
-                                refused(
+                                FaultException.unavailable(
                                         new Phrase(
                                                 "no healthy follower is available to become the"
                                                         + " leader"),
@@ -229,10 +211,6 @@ public final class ClusterMaintenance implements Maintenance {
     static boolean isNeededForMajority(int voters, List<NodeTrouble> running) {
         boolean isMemberDown = 1 + running.size() < voters;
         return isMemberDown && running.size() == voters / 2 && running.contains(NodeTrouble.NONE);
-    }
-
-    private static FaultException refused(Phrase cause, Phrase remedy) {
-        return FaultException.unavailable(cause, remedy);
     }
 
     /**

@@ -35,7 +35,7 @@ import dev.pharos.server.spi.log.StateMemoryLimits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -108,6 +108,10 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
             Duration removalDelay,
             Duration dnsRemovalDelay,
             Duration stableTime) {
+        Duration removalDelay(SeedList list) {
+            return list.mayGrow() ? dnsRemovalDelay : removalDelay;
+        }
+
         /** Returns the values for production. */
         public static Timing standard(int portOffset) {
             return new Timing(
@@ -177,9 +181,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
                         timing.portOffset(),
                         timing.reportMaxAge(),
                         this::requestRound);
-        this.addresses =
-                new MemberAddresses(
-                        stateFile, reports, new MemberLookup(connections, this::requestRound));
+        this.addresses = new MemberAddresses(stateFile, reports, connections, this::requestRound);
         this.peers = new PeerCapabilities(self.id(), reports, stateFile, this::voters);
     }
 
@@ -223,10 +225,9 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         StageFailures.awaitQuietly(firstRound, timing.firstRoundTimeout());
         ClusterObservation observation = observe();
         ClusterFormation now = ClusterFormation.decide(observation);
-        if (observation.findDuplicate().isPresent() || stage == Stage.NONE) {
-            if (now instanceof ClusterFormation.Refuse refused) {
-                throw new FindingException(refused.finding());
-            }
+        if (now instanceof ClusterFormation.Refuse refused
+                && (observation.findDuplicate().isPresent() || stage == Stage.NONE)) {
+            throw new FindingException(refused.finding());
         }
         switch (stage) {
             case NONE -> founder.found(group());
@@ -236,11 +237,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     private ConsensusGroup group() {
-        ConsensusGroup now = group;
-        if (now == null) {
-            throw new IllegalStateException("the cluster membership has not been started");
-        }
-        return now;
+        return Objects.requireNonNull(group, "the cluster membership has not been started");
     }
 
     /** Returns the status of the cluster. */
@@ -305,7 +302,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
 
     /** Returns why there is no leader, based on what this node knows. */
     public NoLeaderReason noLeader() {
-        return NoLeaderReason.determine(currentStatus());
+        return currentStatus().noLeader();
     }
 
     @Override
@@ -404,7 +401,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
             addresses.save(observation, voters(), isLeading(), removedReason.isPresent());
             isFileOutdated = false;
             if (isLeading()) {
-                changer.change(group(), observation, membership());
+                changer.change(group(), membership(observation));
             }
         } catch (IOException e) {
             if (!isFileOutdated) {
@@ -464,10 +461,14 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         return group().status().filter(now -> now.role() == RaftRole.LEADER).isPresent();
     }
 
-    private MembershipChange.Membership membership() {
+    private Membership membership(ClusterObservation observation) {
         ClusterStateFile.Content content = stateFile.content();
-        return new MembershipChange.Membership(
-                content.cluster().orElseThrow(), voters(), content.known(), usedLevel.getAsInt());
+        return new Membership(
+                observation,
+                content.cluster().orElseThrow(),
+                voters(),
+                content.known(),
+                usedLevel.getAsInt());
     }
 
     private List<SeedNode> seeds() {
@@ -513,7 +514,8 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
             throw new FaultException(noLeader().fault());
         }
         SeedListReader reader = seedWatcher.reader();
-        return new ListCheck(observe(), membership(), timing, reader.resolver())
+        ClusterObservation observation = observe();
+        return new ListCheck(observation, membership(observation), timing, reader.resolver())
                 .preview(text.map(list -> ListCheck.readerOf(list, reader)).orElse(reader));
     }
 
@@ -522,9 +524,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
      * cannot be added or removed yet.
      */
     List<Finding> obstacles(ClusterObservation observation) {
-        return observation.votesWithLeader()
-                ? MembershipChange.obstacles(observation, membership())
-                : List.of();
+        return observation.votesWithLeader() ? membership(observation).obstacles() : List.of();
     }
 
     public PeerNetwork network() {
@@ -535,24 +535,10 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     public MembershipStatus currentStatus() {
         return new MembershipStatus(
                 observe(),
-                reports.raftStatuses(),
+                reports.lastReports(),
                 founder.formation(),
                 stateFile.content(),
                 timing.portOffset(),
                 runtime.steadyMillis());
     }
-
-    /**
-     * What this node knows about the cluster at one moment.
-     *
-     * @param raftStatuses the last reported Raft status of each node
-     * @param nowMillis the current time, on the same clock as the times in {@code observation}
-     */
-    public record MembershipStatus(
-            ClusterObservation observation,
-            Map<NodeId, RaftStatus> raftStatuses,
-            ClusterFormation formation,
-            ClusterStateFile.Content content,
-            int portOffset,
-            long nowMillis) {}
 }

@@ -3,7 +3,6 @@ package dev.pharos.server.cluster.membership;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.cluster.membership.MembershipChange.Membership;
 import dev.pharos.server.cluster.report.ClusterFindings;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeReport;
@@ -18,7 +17,6 @@ import dev.pharos.server.spi.cluster.ListPreview.Node;
 import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.cluster.SeedNodes;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Previews how a node list would change the members of the cluster. It uses only what this node
@@ -113,14 +110,12 @@ record ListCheck(
         List<NodeAddress> additional = new ArrayList<>();
         for (NodeAddress address : joining) {
             Optional<NodeId> replaced =
-                    MembershipChange.replaced(observation, membership, list, address)
-                            .filter(unlisted::contains)
-                            .findFirst();
+                    membership.replaced(list, address).filter(unlisted::contains).findFirst();
             replaced.ifPresentOrElse(unlisted::remove, () -> additional.add(address));
             nodes.add(joining(address, replaced));
         }
         for (NodeId voter : unlisted) {
-            if (MembershipChange.mayReturn(list, membership, observation.reaches(voter))) {
+            if (membership.mayReturn(list, observation.reaches(voter))) {
                 staying.put(voter, address(voter));
             } else {
                 nodes.add(leaving(voter, list, additional.size(), unlisted.size()));
@@ -141,7 +136,11 @@ record ListCheck(
             return there.filter(membership.voters()::contains);
         }
         return membership.voters().stream()
-                .filter(voter -> addresses(voter).anyMatch(known -> isSame(known, address)))
+                .filter(
+                        voter ->
+                                membership
+                                        .addresses(voter)
+                                        .anyMatch(known -> isSame(known, address)))
                 .findFirst();
     }
 
@@ -152,12 +151,11 @@ record ListCheck(
                                 resolver.addresses(one.host()), resolver.addresses(other.host())));
     }
 
-    private Stream<NodeAddress> addresses(NodeId member) {
-        return MembershipChange.addresses(observation, membership, member);
-    }
-
     private NodeAddress address(NodeId member) {
-        return addresses(member).findFirst().orElseGet(() -> new NodeAddress(member.value(), 0));
+        return membership
+                .addresses(member)
+                .findFirst()
+                .orElseGet(() -> new NodeAddress(member.value(), 0));
     }
 
     /**
@@ -171,7 +169,7 @@ record ListCheck(
                             .with("name", seed.address().host()));
         }
         Optional<SeedStatus> status = observation.findAt(seed.address());
-        return status.flatMap(one -> MembershipChange.levelObstacle(one, membership))
+        return status.flatMap(membership::levelObstacle)
                 .map(finding -> Phrase.clauses(List.of(finding.causeText(), finding.remedyText())))
                 .or(() -> status.flatMap(this::refusal));
     }
@@ -218,19 +216,17 @@ record ListCheck(
     }
 
     private Node joining(NodeAddress address, Optional<NodeId> replaced) {
-        Phrase when =
-                observation
-                        .findAt(address)
-                        .filter(SeedStatus::isTried)
-                        .map(
-                                seed ->
-                                        seed.reached()
-                                                ? new Phrase("once it has caught up")
-                                                : new Phrase(
-                                                                "once it is reachable; current"
-                                                                        + " problem: {problem}")
-                                                        .with("problem", seed.problem().phrase()))
-                        .orElse(new Phrase("once it is running and at least one member lists it"));
+        Optional<SeedStatus> tried = observation.findAt(address).filter(SeedStatus::isTried);
+        Phrase when;
+        if (tried.isEmpty()) {
+            when = new Phrase("once it is running and at least one member lists it");
+        } else if (tried.get().reached()) {
+            when = new Phrase("once it has caught up");
+        } else {
+            when =
+                    new Phrase("once it is reachable; current problem: {problem}")
+                            .with("problem", tried.get().problem().phrase());
+        }
         Phrase instead = new Phrase("in place of the former member at {node}, {when}");
         return new Node(
                 address,
@@ -240,11 +236,11 @@ record ListCheck(
     }
 
     private Node leaving(NodeId member, SeedList list, int joining, int leaving) {
-        Duration delay = list.mayGrow() ? timing.dnsRemovalDelay() : timing.removalDelay();
+
         List<Phrase> when = new ArrayList<>();
         Phrase time =
                 new Phrase("{seconds} s after the last running member stops listing it")
-                        .with("seconds", delay.toSeconds());
+                        .with("seconds", timing.removalDelay(list).toSeconds());
         when.add(
                 joining > 0 && leaving <= joining
                         ? time.plus(
@@ -275,7 +271,10 @@ record ListCheck(
                         ? Optional.of(observation.own())
                         : observation.findNode(voter).flatMap(SeedStatus::report);
         return report.filter(
-                        one -> addresses(member).anyMatch(at -> one.seeds().find(at).isPresent()))
+                        one ->
+                                membership
+                                        .addresses(member)
+                                        .anyMatch(at -> one.seeds().find(at).isPresent()))
                 .isPresent();
     }
 

@@ -1,15 +1,21 @@
 package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.codec.ByteReader;
+import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.cluster.membership.ClusterStateFile.Stage;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeReport;
 import dev.pharos.server.cluster.report.NodeReports;
 import dev.pharos.server.cluster.report.SeedStatus;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.cluster.SeedNodes;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +23,12 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the addresses of the members. The addresses come from the node lists, the state file and
@@ -27,20 +37,67 @@ import java.util.function.Supplier;
  * <p>{@link #save} blocks, and must not be called concurrently. All other methods are thread-safe.
  */
 final class MemberAddresses {
+    private static final int VERSION = 1;
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
     private final ClusterStateFile stateFile;
     private final NodeReports reports;
-    private final MemberLookup lookup;
+    private final PeerNetwork network;
+    private final Runnable changed;
+    private final Set<NodeId> asked = ConcurrentHashMap.newKeySet();
+    private final Map<NodeId, Answer> answers = new ConcurrentHashMap<>();
     private volatile List<SeedNode> targets = List.of();
 
-    MemberAddresses(ClusterStateFile stateFile, NodeReports reports, MemberLookup lookup) {
+    /**
+     * One node's answer about the members.
+     *
+     * @param hasLeader whether the answering node is the leader or follows a leader. A node without
+     *     a leader may have missed changes of the members.
+     * @param knowsAsker whether the asking node is a member, or is in the node list of a member
+     */
+    private record Answer(boolean hasLeader, boolean knowsAsker, Map<NodeId, SeedNode> members) {
+        byte[] encode() {
+            ByteWriter out = new ByteWriter();
+            out.int32(VERSION);
+            out.flag(hasLeader);
+            out.flag(knowsAsker);
+            out.map(members, NamingFields.NODE::write, (to, entry) -> to.text(entry.toString()));
+            return out.toBytes();
+        }
+
+        /**
+         * Decodes an answer. Throws a {@code RuntimeException} if the message is invalid or its
+         * version is unknown.
+         */
+        static Answer decode(byte[] message) {
+            ByteReader in = new ByteReader(message);
+            in.expectVersion("a member list", VERSION);
+            return new Answer(in.flag(), in.flag(), in.map(NamingFields.NODE::read, Answer::entry));
+        }
+
+        private static SeedNode entry(ByteReader in) {
+            return SeedNodes.parse(in.text(), "a member", 0).seeds().getFirst();
+        }
+    }
+
+    /** {@code changed} runs whenever a node's answer differs from its previous answer. */
+    MemberAddresses(
+            ClusterStateFile stateFile,
+            NodeReports reports,
+            PeerNetwork network,
+            Runnable changed) {
         this.stateFile = stateFile;
         this.reports = reports;
-        this.lookup = lookup;
+        this.network = network;
+        this.changed = changed;
     }
 
     /** Starts to answer other nodes that ask who the members are. */
     void start(Supplier<ClusterObservation> observe) {
-        lookup.start(asker -> answerLookup(asker, observe.get()));
+        network.handle(
+                Topic.MEMBER_LOOKUP,
+                (from, _) ->
+                        CompletableFuture.completedStage(answer(from, observe.get()).encode()));
     }
 
     /** Sets the nodes with which this node exchanges status reports. */
@@ -49,18 +106,52 @@ final class MemberAddresses {
         reports.setSeeds(seeds);
     }
 
-    /** Asks the reachable nodes who the members are, unless this node already knows all members. */
+    /**
+     * Asks the reachable nodes who the members are, unless this node already knows all members. The
+     * answers of all other nodes are forgotten. Nodes of older releases do not answer.
+     *
+     * <p>New nodes and removed nodes must ask, because they receive no status reports. A new node
+     * learns the addresses of members that are missing from its node list. A removed node learns
+     * that it was removed.
+     */
     void lookUp(ClusterObservation observation) {
-        lookup.ask(isSettled(observation) ? List.of() : reachedIds(observation));
+        List<NodeId> nodes = isSettled(observation) ? List.of() : reachedIds(observation);
+        answers.keySet().retainAll(nodes);
+        for (NodeId node : nodes) {
+            if (asked.add(node)) {
+                var _ =
+                        network.request(node, Topic.MEMBER_LOOKUP, new byte[0], TIMEOUT)
+                                .thenApply(Answer::decode)
+                                .whenComplete((answer, _) -> answered(node, answer));
+            }
+        }
+    }
+
+    private void answered(NodeId node, @Nullable Answer answer) {
+        Answer before = answer == null ? answers.remove(node) : answers.put(node, answer);
+        asked.remove(node);
+        if (!Objects.equals(before, answer)) {
+            changed.run();
+        }
+    }
+
+    /** Returns the address of each member, as reported by the nodes that have answered. */
+    private Map<NodeId, SeedNode> reportedMembers() {
+        Map<NodeId, SeedNode> all = new TreeMap<>();
+        answers.values().forEach(answer -> all.putAll(answer.members()));
+        return all;
     }
 
     /**
-     * Returns true if the cluster does not know this node: it is not a member, and no member has it
-     * in its node list. Only answers from nodes that have a leader are trusted. Without such an
-     * answer, the result is false.
+     * Returns whether the cluster no longer knows this node: every answer says that this node is
+     * not a member and is in no member's node list.
+     *
+     * <p>Only answers from nodes that have a leader count, because only those are up to date.
+     * Without such an answer, the result is false.
      */
     boolean isUnknownToMembers() {
-        return lookup.isUnknownToMembers();
+        List<Answer> current = answers.values().stream().filter(Answer::hasLeader).toList();
+        return !current.isEmpty() && current.stream().noneMatch(Answer::knowsAsker);
     }
 
     /**
@@ -78,12 +169,12 @@ final class MemberAddresses {
                 .toList();
     }
 
-    private MemberLookup.Answer answerLookup(NodeId asker, ClusterObservation observation) {
+    private Answer answer(NodeId asker, ClusterObservation observation) {
         List<NodeId> voters = observation.own().voters();
         Map<NodeId, SeedNode> members = new TreeMap<>();
         stateFile.content().known().forEach((id, address) -> members.put(id, entryAt(address)));
         members.keySet().retainAll(voters);
-        return new MemberLookup.Answer(
+        return new Answer(
                 observation.votesWithLeader(),
                 voters.contains(asker) || observation.findNode(asker).isPresent(),
                 members);
@@ -104,7 +195,7 @@ final class MemberAddresses {
         if (content.stage() == Stage.FOUNDING ? leads : voters.contains(observation.self().id())) {
             content = content.in(Stage.MEMBER);
         }
-        Map<NodeId, SeedNode> named = lookup.members();
+        Map<NodeId, SeedNode> named = reportedMembers();
         NavigableMap<NodeId, NodeAddress> known = new TreeMap<>();
         for (NodeId voter : voters) {
             observation
@@ -134,7 +225,7 @@ final class MemberAddresses {
                 all = all.union(theirs.get().seeds());
             }
         }
-        List<SeedNode> members = new ArrayList<>(lookup.members().values());
+        List<SeedNode> members = new ArrayList<>(reportedMembers().values());
         voters.stream()
                 .map(content.known()::get)
                 .filter(Objects::nonNull)

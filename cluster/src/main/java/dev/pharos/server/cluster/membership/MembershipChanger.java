@@ -1,12 +1,11 @@
 package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.seed.SeedList;
 import dev.pharos.server.spi.NodeRuntime;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds, removes and replaces members, one change at a time. Runs on the leader.
@@ -19,14 +18,12 @@ final class MembershipChanger {
     private final Runnable changed;
     private volatile boolean isChanging;
 
-    private Removal removal = Removal.NONE;
+    /** A member that is missing from all node lists, and the time when this was first noticed. */
+    private @Nullable NodeId unlisted;
+
+    private long unlistedMillis;
 
     private long changeNotBeforeMillis;
-
-    /** A member that is missing from all node lists, and the time when this was first noticed. */
-    private record Removal(Optional<NodeId> node, long sinceMillis) {
-        static final Removal NONE = new Removal(Optional.empty(), 0);
-    }
 
     /**
      * Creates the instance. {@code changed} runs whenever a membership change has succeeded or
@@ -42,19 +39,16 @@ final class MembershipChanger {
      * Starts to add, remove or replace one member, if the node lists require such a change and the
      * change may be made now.
      */
-    void change(
-            ConsensusGroup group,
-            ClusterObservation observation,
-            MembershipChange.Membership membership) {
+    void change(ConsensusGroup group, Membership membership) {
         if (isChanging || runtime.steadyMillis() < changeNotBeforeMillis) {
             return;
         }
-        Optional<MembershipChange> next = MembershipChange.next(observation, membership);
+        Optional<MembershipChange> next = membership.next();
         if (next.isEmpty()) {
-            removal = Removal.NONE;
+            unlisted = null;
             return;
         }
-        if (!isDue(next.get(), observation.seedList())) {
+        if (!isDue(next.get(), membership.observation().seedList())) {
             return;
         }
         isChanging = true;
@@ -73,16 +67,17 @@ final class MembershipChanger {
      * so a member is removed only after it has been missing from all lists for a while.
      */
     private boolean isDue(MembershipChange change, SeedList seedList) {
-        if (!(change instanceof MembershipChange.Remove)) {
-            removal = Removal.NONE;
+        if (!(change instanceof MembershipChange.Remove(NodeId node))) {
+            unlisted = null;
             return true;
         }
         long now = runtime.steadyMillis();
-        if (!removal.node.equals(Optional.of(change.node()))) {
-            removal = new Removal(Optional.of(change.node()), now);
+        if (!node.equals(unlisted)) {
+            unlisted = node;
+            unlistedMillis = now;
         }
-        Duration timeout = seedList.mayGrow() ? timing.dnsRemovalDelay() : timing.removalDelay();
-        return now - removal.sinceMillis >= timeout.toMillis();
+
+        return now - unlistedMillis >= timing.removalDelay(seedList).toMillis();
     }
 
     private static CompletionStage<Void> make(ConsensusGroup group, MembershipChange change) {

@@ -4,7 +4,6 @@ import com.alipay.sofa.jraft.Node;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.cluster.membership.ClusterMembership.MembershipStatus;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeReport;
 import dev.pharos.server.cluster.report.SeedStatus;
@@ -53,7 +52,7 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
         Optional<Fault> refusal =
                 status.flatMap(RaftStatus::leader).isPresent()
                         ? Optional.empty()
-                        : Optional.of(NoLeaderReason.determine(current).fault());
+                        : Optional.of(current.noLeader().fault());
         return new Cluster(
                 observation.self().id(),
                 false,
@@ -94,7 +93,7 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
         if (current.observation().hasLeader()) {
             return Optional.empty();
         }
-        NoLeaderReason.Explanation reason = NoLeaderReason.explain(current);
+        MembershipStatus.Explanation reason = current.explainNoLeader();
         return Optional.of(
                 Phrase.clauses(
                         List.of(
@@ -160,7 +159,8 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
                         .flatMap(NodeReport::status)
                         .or(
                                 () ->
-                                        id.map(current.raftStatuses()::get)
+                                        id.map(current.lastReports()::get)
+                                                .flatMap(NodeReport::status)
                                                 .map(RaftStatus::withUnknownRole)));
     }
 

@@ -109,15 +109,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
             Phrase others = Phrase.EMPTY;
             for (ClusterView.Node node : cluster.nodes()) {
                 if (!node.equals(cluster.ownNode())) {
-                    Phrase problem =
-                            node.problem().isEmpty()
-                                    ? new Phrase("that node sees no leader")
-                                    : node.problem();
-                    others =
-                            others.plus(
-                                    new Phrase("; {node}: {problem}")
-                                            .with("node", node.address())
-                                            .with("problem", problem));
+                    others = others.plus(describe(node));
                 }
             }
             throw FaultException.unavailable(
@@ -130,6 +122,14 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
         LOG.info("draining");
         Findings.Finding finding = FindingKind.NODE_DRAINING.at(cluster.ownNode().address());
         drain = Optional.of(new Fault.Unavailable(finding.causeText(), finding.remedyText()));
+    }
+
+    private static Phrase describe(ClusterView.Node node) {
+        Phrase problem =
+                node.problem().isEmpty() ? new Phrase("that node sees no leader") : node.problem();
+        return new Phrase("; {node}: {problem}")
+                .with("node", node.address())
+                .with("problem", problem);
     }
 
     void undoDrain() {

@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
  * Answers queries about the clients of the whole cluster. Each query is sent to all nodes, and each
  * node answers for its own clients.
  */
-public final class ClusterClients implements ClientDirectory {
+public record ClusterClients(ClientDirectory local, PeerNetwork network, ClusterView view)
+        implements ClientDirectory {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Comparator<SubscribedClient> ORDER =
@@ -34,16 +35,6 @@ public final class ClusterClients implements ClientDirectory {
                     .thenComparingInt(one -> one.client().port())
                     .thenComparing(one -> one.client().id())
                     .thenComparing(SubscribedClient::clusters);
-
-    private final ClientDirectory here;
-    private final PeerNetwork network;
-    private final ClusterView view;
-
-    private ClusterClients(ClientDirectory here, PeerNetwork network, ClusterView view) {
-        this.here = here;
-        this.network = network;
-        this.view = view;
-    }
 
     /**
      * Starts to answer queries of other nodes.
@@ -54,11 +45,6 @@ public final class ClusterClients implements ClientDirectory {
         PeerQuery.serve(
                 network, ClientQuery.ALL.stream().map(one -> one.answeredBy(here)).toList());
         return new ClusterClients(here, network, view);
-    }
-
-    @Override
-    public ClientDirectory local() {
-        return here;
     }
 
     /** Returns the subscribers in sorted order, so that every node returns the same pages. */
@@ -93,7 +79,7 @@ public final class ClusterClients implements ClientDirectory {
     public CompletionStage<Listeners> allListeners(List<ConfigKey> keys) {
 
         var own =
-                here.allListeners(keys).thenApply(one -> new Survey<>(one.byNode(), one.silent()));
+                local.allListeners(keys).thenApply(one -> new Survey<>(one.byNode(), one.silent()));
         return gather(own, node -> request(node, ClientQuery.ALL_LISTENERS, keys))
                 .thenApply(all -> new Listeners(all.found(), all.silent()));
     }
@@ -116,7 +102,7 @@ public final class ClusterClients implements ClientDirectory {
 
     @Override
     public CompletionStage<List<Program>> programs(String search) {
-        return gather(answerOf(here.programs(search)), node -> programsAt(node, search))
+        return gather(answerOf(local.programs(search)), node -> programsAt(node, search))
                 .thenApply(all -> distinct(flat(all.found())));
     }
 
@@ -186,7 +172,7 @@ public final class ClusterClients implements ClientDirectory {
 
     private <Q, A> CompletionStage<Survey<A>> ask(ClientQuery<Q, A> query, Q question) {
         return gather(
-                answerOf(query.run().apply(here, question)),
+                answerOf(query.run().apply(local, question)),
                 node -> request(node, query, question));
     }
 

@@ -72,21 +72,19 @@ final class CommandStateMachine extends StateMachineAdapter {
     /** The index of the last entry that JRaft has passed to {@link #onApply}. */
     private long delivered;
 
-    /** The components that track how far the log has been applied. */
-    record Progress(
-            ApplyBacklog backlog, SnapshotScheduler snapshots, AppliedIndexFile appliedIndex) {}
-
     CommandStateMachine(
             RaftLog.Dependencies dependencies,
-            Progress progress,
+            ApplyBacklog backlog,
+            SnapshotScheduler snapshots,
+            AppliedIndexFile appliedIndex,
             LeaderTracker leaderTracker,
             ProposalQueue proposals,
             RaftLog log) {
         this.handler = dependencies.handler();
         this.subjects = dependencies.subjects();
-        this.backlog = progress.backlog();
-        this.snapshots = progress.snapshots();
-        this.appliedIndex = progress.appliedIndex();
+        this.backlog = backlog;
+        this.snapshots = snapshots;
+        this.appliedIndex = appliedIndex;
         this.leaderTracker = leaderTracker;
         this.proposals = proposals;
         this.log = log;

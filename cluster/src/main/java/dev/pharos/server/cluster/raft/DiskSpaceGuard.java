@@ -130,16 +130,9 @@ public final class DiskSpaceGuard {
      * return whether it succeeded.
      */
     DiskSpaceListener retryingListener(BooleanSupplier retry) {
-        return new DiskSpaceListener() {
-            @Override
-            public void diskFull(LogException.Full full) {
-                DiskSpaceGuard.this.diskFull(full);
-                retry(retry, () -> {});
-            }
-
-            @Override
-            // Nothing to do: this class accepts writes again when its retry succeeds.
-            public void spaceAvailable() {}
+        return full -> {
+            diskFull(full);
+            retry(retry, () -> {});
         };
     }
 

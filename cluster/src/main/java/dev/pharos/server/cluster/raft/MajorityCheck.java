@@ -56,14 +56,12 @@ final class MajorityCheck {
         if (firstHeldMillis == NEVER) {
             firstHeldMillis = now;
         }
-        return now - NoLeaderReason.ELECTION_MILLIS < firstHeldMillis
-                ? Optional.of(WAIT)
-                : cause(member)
-                        .map(
-                                cause ->
-                                        new ProposalResult(
-                                                ProposalResult.Kind.REFUSED, cause.english()))
-                        .or(() -> Optional.of(WAIT));
+        if (now - NoLeaderReason.ELECTION_MILLIS < firstHeldMillis) {
+            return Optional.of(WAIT);
+        }
+        return cause(member)
+                .map(cause -> new ProposalResult(ProposalResult.Kind.REFUSED, cause.english()))
+                .or(() -> Optional.of(WAIT));
     }
 
     private boolean hasCurrentMajority() {

@@ -11,8 +11,8 @@ import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.raft.history.HistoryFiles;
 import dev.pharos.server.cluster.raft.member.RaftMember;
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
+import dev.pharos.server.cluster.raft.snapshot.BackupFile;
 import dev.pharos.server.cluster.raft.snapshot.DurableSnapshotStorage;
-import dev.pharos.server.cluster.raft.snapshot.SnapshotFiles;
 import dev.pharos.server.cluster.raft.storage.AppliedIndexFile;
 import dev.pharos.server.cluster.raft.storage.Disk;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
@@ -156,7 +156,7 @@ public final class OfflineLogCopy {
         if (newest == null) {
             return 0;
         }
-        try (SnapshotFiles files = SnapshotFiles.of(newest)) {
+        try (BackupFile files = BackupFile.of(newest, 0)) {
             return files.index();
         }
     }

@@ -86,18 +86,13 @@ final class RaftGroup implements ConsensusGroup {
             return CompletableFuture.completedStage(null);
         }
         LOG.info("adding node={}; it will become a voter when it has caught up", node);
-        return change(node, RaftMember::add, new Phrase("added"))
-                .whenComplete((_, _) -> leaderTracker.changed());
+        return admit(node, RaftMember::add);
     }
 
     @Override
     public CompletionStage<Void> replace(NodeId old, NodeId node) {
         LOG.info("replacing node={} by={} as soon as the new node has caught up", old, node);
-        return change(
-                        node,
-                        (member, id, done) -> member.replace(old.value(), id, done),
-                        new Phrase("added"))
-                .whenComplete((_, _) -> leaderTracker.changed());
+        return admit(node, (member, id, done) -> member.replace(old.value(), id, done));
     }
 
     @Override
@@ -113,6 +108,11 @@ final class RaftGroup implements ConsensusGroup {
         void in(RaftMember member, String node, Closure done);
     }
 
+    private CompletionStage<Void> admit(NodeId node, Change change) {
+        return change(node, change, new Phrase("added"))
+                .whenComplete((_, _) -> leaderTracker.changed());
+    }
+
     private CompletionStage<Void> change(NodeId node, Change change, Phrase outcome) {
         Optional<RaftMember> member = log.member();
         if (member.isEmpty() || !leaderTracker.leads()) {
@@ -125,11 +125,8 @@ final class RaftGroup implements ConsensusGroup {
                     if (status.isOk()) {
                         reply.complete(null);
                     } else {
-                        reply.completeExceptionally(
-                                refused(
-                                        node,
-                                        outcome,
-                                        ForeignText.of(String.valueOf(status.getErrorMsg()))));
+                        Phrase reason = ForeignText.of(String.valueOf(status.getErrorMsg()));
+                        reply.completeExceptionally(refused(node, outcome, reason));
                     }
                 };
         runtime.tasks().execute(() -> change.in(member.get(), node.value(), done));

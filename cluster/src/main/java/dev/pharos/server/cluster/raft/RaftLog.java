@@ -121,17 +121,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             BiFunction<Path, DiskSpaceListener, LogStorage> storage,
             Optional<ClusterAccess> cluster,
             LogMeter meter,
-            Subjects subjects) {
-        /** Creates the dependencies with the standard codecs ({@link Subjects#STANDARD}). */
-        public Dependencies(
-                CommitHandler handler,
-                Optional<SnapshotSource> snapshotSource,
-                BiFunction<Path, DiskSpaceListener, LogStorage> storage,
-                Optional<ClusterAccess> cluster,
-                LogMeter meter) {
-            this(handler, snapshotSource, storage, cluster, meter, Subjects.STANDARD);
-        }
-    }
+            Subjects subjects) {}
 
     /** The components that exist only in a cluster. */
     private record ClusterParts(
@@ -182,9 +172,16 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                         .apply(settings.member().log(), diskGuard.listener(this::onFullDisk));
         FileDisk folder = FileDisk.at(home, Histogram.ofTimes());
         this.appliedIndex = new AppliedIndexFile(folder);
-        var progress = new CommandStateMachine.Progress(backlog, snapshots, appliedIndex);
+
         var stateMachine =
-                new CommandStateMachine(dependencies, progress, leaderTracker, proposals, this);
+                new CommandStateMachine(
+                        dependencies,
+                        backlog,
+                        snapshots,
+                        appliedIndex,
+                        leaderTracker,
+                        proposals,
+                        this);
         var transport =
                 clusterParts.<RaftTransport>map(ClusterParts::transport).orElse(RaftTransport.NONE);
         var votes =
@@ -420,37 +417,28 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     @Override
     public CompletionStage<Void> transferLeadership(NodeId to) {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        runtime.tasks().execute(() -> transfer(to, done));
-        return done;
+        return CompletableFuture.runAsync(() -> transfer(to), runtime.tasks());
     }
 
     /**
      * Transfers the leadership and waits for the result. If the target does not take over within an
      * election timeout, this node remains the leader.
      */
-    private void transfer(NodeId to, CompletableFuture<Void> done) {
+    private void transfer(NodeId to) {
         CompletableFuture<Void> another = leaderTracker.nextLeader();
         if (!leaderTracker.leads()) {
-            done.completeExceptionally(
-                    notTransferred(new Phrase("the node that was asked is no longer the leader")));
-            return;
+            throw notTransferred(new Phrase("the node that was asked is no longer the leader"));
         }
         if (member().filter(own -> own.transferLeadership(to.value())).isEmpty()) {
-            done.completeExceptionally(
-                    notTransferred(
-                            new Phrase(
-                                    "the target node is not a voting member, or cannot lead at the"
-                                            + " moment")));
-            return;
+            throw notTransferred(
+                    new Phrase(
+                            "the target node is not a voting member, or cannot lead at the"
+                                    + " moment"));
         }
         Duration timeout = settings.member().electionTimeout().multipliedBy(TRANSFER_TIMEOUTS);
         StageFailures.awaitQuietly(another, timeout);
         if (leaderTracker.leads()) {
-            done.completeExceptionally(
-                    notTransferred(new Phrase("the target node did not take over in time")));
-        } else {
-            done.complete(null);
+            throw notTransferred(new Phrase("the target node did not take over in time"));
         }
     }
 
@@ -462,7 +450,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     private Backup newest() {
         try {
-            return new BackupFile(member().orElseThrow().newestSnapshot(), runtime.millis());
+            return BackupFile.of(member().orElseThrow().newestSnapshot(), runtime.millis());
         } catch (IOException e) {
             throw FaultException.unavailable(
                     new Phrase("the backup could not be taken: {reason}")

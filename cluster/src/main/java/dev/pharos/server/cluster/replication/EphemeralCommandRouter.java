@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.replication;
 
+import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
@@ -14,12 +15,15 @@ import dev.pharos.server.cluster.replication.ReplicationMessages.Kind;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import dev.pharos.server.spi.naming.EphemeralCommandLog;
+import dev.pharos.server.spi.naming.EphemeralReplica;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Routes commands for ephemeral instances to the node that must apply them.
@@ -29,42 +33,43 @@ import java.util.function.Consumer;
  * is responsible for the address of that instance. Such commands are forwarded to the owner, so
  * that they are applied in order. If the owner does not answer, this node applies the command
  * itself.
+ *
+ * @param otherOwner returns the owner of a client address, or empty if this node is the owner
  */
 record EphemeralCommandRouter(
-        EphemeralReplication replication,
+        Function<ClientId, Optional<NodeId>> otherOwner,
+        EphemeralReplica state,
+        ForwardedHeartbeats heartbeats,
         EphemeralCommandLog local,
-        PeerNetwork network,
-        ReplicationSettings settings)
+        PeerNetwork network)
         implements EphemeralCommandLog {
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     @Override
     public CompletionStage<NamingOutcome> append(EphemeralCommand command) {
         return switch (command) {
             case Register register when register.sendsHeartbeats() ->
-                    replication
-                            .otherOwner(register.client())
-                            .map(
-                                    owner ->
-                                            forward(
-                                                    owner,
-                                                    register,
-                                                    o -> ReplicationMessages.register(o, register)))
+                    otherOwner
+                            .apply(register.client())
+                            .map(owner -> register(owner, register))
                             .orElseGet(() -> local.append(register));
             case Deregister deregister when deregister.client().isEphemeralAddress() ->
-                    replication
-                            .otherOwner(deregister.client())
+                    otherOwner
+                            .apply(deregister.client())
                             .map(owner -> withdraw(owner, deregister))
                             .orElseGet(() -> local.append(deregister));
             case Renew renew -> {
-                if (replication.otherOwner(renew.client()).isPresent()) {
-                    replication
-                            .heartbeats()
-                            .add(new RegistrationKey(renew.service(), renew.client()));
+                if (otherOwner.apply(renew.client()).isPresent()) {
+                    heartbeats.add(new RegistrationKey(renew.service(), renew.client()));
                 }
                 yield local.append(renew);
             }
             default -> local.append(command);
         };
+    }
+
+    private CompletionStage<NamingOutcome> register(NodeId owner, Register register) {
+        return forward(owner, register, out -> ReplicationMessages.register(out, register));
     }
 
     /**
@@ -75,10 +80,10 @@ record EphemeralCommandRouter(
      */
     private CompletionStage<NamingOutcome> withdraw(NodeId owner, Deregister deregister) {
         RegistrationKey key = new RegistrationKey(deregister.service(), deregister.client());
-        CompletionStage<Optional<WriteId>> known = replication.state().findRegistration(key);
+        CompletionStage<Optional<WriteId>> known = state.findRegistration(key);
         return forward(owner, deregister, out -> ReplicationMessages.deregister(out, deregister))
                 .thenCompose(_ -> known)
-                .thenCompose(registered -> replication.state().deregister(deregister, registered));
+                .thenCompose(registered -> state.deregister(deregister, registered));
     }
 
     /**
@@ -87,12 +92,7 @@ record EphemeralCommandRouter(
      */
     private CompletionStage<NamingOutcome> forward(
             NodeId owner, EphemeralCommand command, Consumer<ByteWriter> fields) {
-        return network.request(
-                        owner,
-                        Topic.REPLICATION,
-                        Kind.COMMAND.message(fields),
-                        settings.answerTimeout())
-                .thenApply(answer -> ReplicationMessages.APPLIED.decode(ByteBuffer.wrap(answer)))
+        return network.request(owner, Topic.REPLICATION, Kind.COMMAND.message(fields), TIMEOUT)
                 .thenCompose(this::applyWrites)
                 .handle(
                         (done, failure) ->
@@ -102,9 +102,10 @@ record EphemeralCommandRouter(
                 .thenCompose(stage -> stage);
     }
 
-    private CompletionStage<Boolean> applyWrites(Optional<List<Delta>> writes) {
+    private CompletionStage<Boolean> applyWrites(byte[] answer) {
+        Optional<List<Delta>> writes = ReplicationMessages.APPLIED.decode(ByteBuffer.wrap(answer));
         return writes.isEmpty()
                 ? CompletableFuture.completedStage(false)
-                : replication.state().applyOutOfOrder(writes.get()).thenApply(_ -> true);
+                : state.applyOutOfOrder(writes.get()).thenApply(_ -> true);
     }
 }

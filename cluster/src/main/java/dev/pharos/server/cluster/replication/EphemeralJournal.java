@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The files are not synced, but appended data survives if the process is killed. An incomplete
  * batch is ignored, together with the rest of its file. A file holds at most {@value #BYTES_MAX}
- * bytes, and further writes are saved only by the next snapshot. Not thread-safe.
+ * bytes, and further writes are saved only by the next snapshot. Thread-safe.
  */
 final class EphemeralJournal implements AutoCloseable {
     private static final long MAGIC = 0x504841524f535752L; // "PHAROSWR"
@@ -58,7 +58,7 @@ final class EphemeralJournal implements AutoCloseable {
     }
 
     /** Returns all writes in order. */
-    List<Delta> read() throws IOException {
+    synchronized List<Delta> read() throws IOException {
         List<Delta> writes = new ArrayList<>();
         StringPool strings = new StringPool();
         for (Path file : existingFiles().values()) {
@@ -96,7 +96,7 @@ final class EphemeralJournal implements AutoCloseable {
     }
 
     /** Appends a batch. If the write fails, no part of the batch remains in the file. */
-    void append(List<Delta> writes) throws IOException {
+    synchronized void append(List<Delta> writes) throws IOException {
         byte[] batch = ReplicationFields.WRITES.encode(writes);
         if (bytes + batch.length > BYTES_MAX) {
             return;
@@ -132,11 +132,12 @@ final class EphemeralJournal implements AutoCloseable {
     }
 
     /**
-     * Closes the current file, so that further writes go to a new file.
+     * Closes the current file, so that further writes go to a new file. The next snapshot will
+     * include all writes in the earlier files.
      *
      * @return the number of the last file that was written
      */
-    long startNewFile() throws IOException {
+    synchronized long startNewFile() throws IOException {
         close();
         return number;
     }
@@ -145,14 +146,14 @@ final class EphemeralJournal implements AutoCloseable {
      * Deletes all files up to and including the number {@code last}. Call this when a snapshot
      * includes their writes.
      */
-    void deleteUpTo(long last) throws IOException {
+    synchronized void deleteUpTo(long last) throws IOException {
         for (Path file : existingFiles().headMap(last, true).values()) {
             Files.delete(file);
         }
     }
 
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
         FileChannel file = open;
         open = null;
         bytes = 0;

@@ -52,9 +52,15 @@ public final class EphemeralReplication implements AutoCloseable {
     private static final Duration ROUND_INTERVAL = Duration.ofMillis(500);
     private static final Duration START_INTERVAL = Duration.ofMillis(20);
 
+    /** The interval at which each pair of nodes compares its data. */
+    private static final Duration COMPARE_INTERVAL = Duration.ofSeconds(2);
+
     private final NodeRuntime runtime;
     private final ReplicationSettings settings;
-    private final Dependencies dependencies;
+    private final EphemeralCommandLog local;
+    private final EphemeralReplica state;
+    private final PeerNetwork network;
+    private final ClusterView view;
     private final Executor loop;
     private final StateTransfer transfer;
     private final ForwardedHeartbeats heartbeats;
@@ -93,23 +99,20 @@ public final class EphemeralReplication implements AutoCloseable {
             NodeId self) {
         this.runtime = runtime;
         this.settings = settings;
-        this.dependencies = dependencies;
+        this.local = dependencies.local();
+        this.state = dependencies.state();
+        this.network = dependencies.network();
+        this.view = dependencies.view();
         this.self = self;
         this.loop = runtime.loop("replication");
-        this.transfer = new StateTransfer(dependencies.network(), dependencies.state());
-        this.broadcaster =
-                new WriteBroadcaster(dependencies.network(), dependencies.state()::refMillis, loop);
-        this.heartbeats =
-                new ForwardedHeartbeats(
-                        runtime,
-                        dependencies.network(),
-                        settings.heartbeatInterval(),
-                        loop,
-                        key -> living().of(key.client()));
-        this.startMillis = runtime.steadyMillis();
-        this.peers = new ReplicationPeers(runtime, settings, dependencies.network(), self);
         this.liveNodes = LiveNodes.alone(self);
         this.living = new RendezvousHash(liveNodes.living());
+        this.transfer = new StateTransfer(network, state);
+        this.broadcaster = new WriteBroadcaster(network, state::refMillis, loop);
+        this.heartbeats =
+                new ForwardedHeartbeats(runtime, network, loop, key -> living.of(key.client()));
+        this.startMillis = runtime.steadyMillis();
+        this.peers = new ReplicationPeers(runtime, settings, network, self);
     }
 
     /**
@@ -136,8 +139,7 @@ public final class EphemeralReplication implements AutoCloseable {
      * to the node that must apply it.
      */
     public EphemeralCommandLog log() {
-        return new EphemeralCommandRouter(
-                this, dependencies.local(), dependencies.network(), settings);
+        return new EphemeralCommandRouter(this::otherOwner, state, heartbeats, local, network);
     }
 
     @Override
@@ -145,36 +147,22 @@ public final class EphemeralReplication implements AutoCloseable {
         rounds.close();
     }
 
-    EphemeralReplica state() {
-        return dependencies.state();
-    }
-
-    ForwardedHeartbeats heartbeats() {
-        return heartbeats;
-    }
-
     /**
      * Returns the node that is responsible for the heartbeats of a client address, or empty if this
      * node is responsible.
      */
-    Optional<NodeId> otherOwner(ClientId client) {
+    private Optional<NodeId> otherOwner(ClientId client) {
         RendezvousHash nodes = living;
         return nodes.nodes().size() == 1 && nodes.nodes().getFirst().equals(self)
                 ? Optional.empty()
                 : Optional.of(nodes.of(client)).filter(node -> !node.equals(self));
     }
 
-    private RendezvousHash living() {
-        return living;
-    }
-
     private CompletionStage<Void> begin() {
         CompletableFuture<Void> filled = new CompletableFuture<>();
-        dependencies.state().onWrites(broadcaster::add);
-        dependencies.network().handle(Topic.REPLICATION, this::answer);
-        dependencies
-                .network()
-                .addListener((node, reached) -> loop.execute(() -> reach(node, reached)));
+        state.onWrites(broadcaster::add);
+        network.handle(Topic.REPLICATION, this::answer);
+        network.addListener((node, reached) -> loop.execute(() -> reach(node, reached)));
         loop.execute(
                 () -> {
                     runRound();
@@ -191,7 +179,7 @@ public final class EphemeralReplication implements AutoCloseable {
     private void awaitInitialState(CompletableFuture<Void> filled) {
         long waited = runtime.steadyMillis() - startMillis;
         List<Node> others =
-                dependencies.view().now().nodes().stream()
+                view.now().nodes().stream()
                         .filter(node -> !node.id().equals(Optional.of(self)))
                         .toList();
         List<Node> lacking = others.stream().filter(node -> !isMergedOrDown(node)).toList();
@@ -217,14 +205,14 @@ public final class EphemeralReplication implements AutoCloseable {
      */
     private void compareAgain(Node node) {
         node.id()
-                .filter(dependencies.network()::reaches)
+                .filter(network::reaches)
                 .map(peers::get)
                 .filter(peer -> peer.comparing == 0)
                 .ifPresent(this::compare);
     }
 
     private boolean isMergedOrDown(Node node) {
-        boolean reached = node.id().filter(dependencies.network()::reaches).isPresent();
+        boolean reached = node.id().filter(network::reaches).isPresent();
         return reached
                 ? peers.get(node.id().orElseThrow()).isMerged()
                 : node.liveness() != PeerLiveness.UP && !node.problem().isEmpty();
@@ -247,12 +235,12 @@ public final class EphemeralReplication implements AutoCloseable {
      * missing report ends the steady state.
      */
     private boolean isRoundDue() {
-        return !dependencies.view().isSteady() || isComparisonDue();
+        return !view.isSteady() || isComparisonDue();
     }
 
     private boolean isComparisonDue() {
         // A round may be slightly early, which must not delay the comparison by a whole round.
-        long pauseMillis = settings.compareInterval().toMillis() - ROUND_INTERVAL.toMillis() / 2;
+        long pauseMillis = COMPARE_INTERVAL.toMillis() - ROUND_INTERVAL.toMillis() / 2;
         return runtime.steadyMillis() >= comparedMillis + pauseMillis;
     }
 
@@ -261,10 +249,10 @@ public final class EphemeralReplication implements AutoCloseable {
      * the counters of removed nodes, and of nodes' previous starts.
      *
      * <p>Does nothing while a member is temporarily unreachable, which means for less than {@link
-     * ReplicationSettings#lostAfter}.
+     * ReplicationPeer#LOST_AFTER_MILLIS}.
      */
     private void compactVersions() {
-        List<Node> nodes = dependencies.view().recent().nodes();
+        List<Node> nodes = view.recent().nodes();
         if (liveNodes.complete() && nodes.stream().allMatch(node -> node.id().isPresent())) {
             Set<NodeId> known = new TreeSet<>(peers.ids());
             nodes.forEach(node -> node.id().ifPresent(known::add));
@@ -273,7 +261,7 @@ public final class EphemeralReplication implements AutoCloseable {
                             .filter(node -> !node.equals(self))
                             .map(node -> peers.get(node).seen())
                             .toList();
-            state().compactVersions(known, seen);
+            state.compactVersions(known, seen);
         }
     }
 
@@ -295,8 +283,8 @@ public final class EphemeralReplication implements AutoCloseable {
      * has changed.
      */
     private void updateLiveNodes() {
-        peers.all().forEach(peer -> peer.noteReturn(state().lastReturnMillis()));
-        LiveNodes now = peers.liveNodes(dependencies.view().recent());
+        peers.all().forEach(peer -> peer.noteReturn(state.lastReturnMillis()));
+        LiveNodes now = peers.liveNodes(view.recent());
         broadcaster.to(peers.ids());
         if (now.equals(liveNodes) && !isLivenessPending) {
             return;
@@ -311,7 +299,7 @@ public final class EphemeralReplication implements AutoCloseable {
         isLivenessPending = false;
         living = new RendezvousHash(now.living());
         var _ =
-                state().updateLiveNodes(now)
+                state.updateLiveNodes(now)
                         .whenComplete(
                                 (known, failure) -> loop.execute(() -> updated(known, failure)));
     }
@@ -329,7 +317,7 @@ public final class EphemeralReplication implements AutoCloseable {
      * digest of the data.
      */
     private void compare(ReplicationPeer peer) {
-        if (dependencies.network().reaches(peer.id)) {
+        if (network.reaches(peer.id)) {
             peer.comparing++;
             // Send the report on the event loop that also sends this node's writes, so that the
             // report cannot overtake them. If the report arrived first, the peer would think that
@@ -340,8 +328,8 @@ public final class EphemeralReplication implements AutoCloseable {
 
     private void ask(ReplicationPeer peer, Report mine) {
         byte[] message = Kind.REPORT.message(ReplicationMessages.REPORT, mine);
-        Duration timeout = settings.compareInterval();
-        var answer = dependencies.network().request(peer.id, Topic.REPLICATION, message, timeout);
+
+        var answer = network.request(peer.id, Topic.REPLICATION, message, COMPARE_INTERVAL);
         var _ =
                 answer.thenCompose(bytes -> compareWith(peer, bytes))
                         .whenComplete((_, failure) -> comparisonEnded(peer, failure));
@@ -349,7 +337,7 @@ public final class EphemeralReplication implements AutoCloseable {
 
     private CompletionStage<Void> compareWith(ReplicationPeer peer, byte[] answer) {
         Report theirs = ReplicationMessages.REPORT.decode(ByteBuffer.wrap(answer));
-        return state().digest().thenAccept(mine -> compared(peer, mine, theirs));
+        return state.digest().thenAccept(mine -> compared(peer, mine, theirs));
     }
 
     private void comparisonEnded(ReplicationPeer peer, @Nullable Throwable failure) {
@@ -360,20 +348,20 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     private CompletionStage<Report> report(NodeId to) {
-        return state().incarnation()
+        return state.incarnation()
                 .thenCombine(
-                        state().digest(),
+                        state.digest(),
                         (incarnation, digest) ->
                                 new Report(
                                         incarnation,
-                                        dependencies.network().reaches(to),
+                                        network.reaches(to),
                                         digest,
-                                        state().refMillis(),
+                                        state.refMillis(),
                                         peers.heardNodesExcept(to)));
     }
 
     private void compared(ReplicationPeer peer, Digest mine, Report theirs) {
-        state().raiseRefMillis(theirs.refMillis());
+        state.raiseRefMillis(theirs.refMillis());
         loop.execute(
                 () -> {
                     applyReport(peer, theirs);
@@ -441,34 +429,35 @@ public final class EphemeralReplication implements AutoCloseable {
     private CompletionStage<byte[]> answer(NodeId from, Kind kind, ByteReader in) {
         return switch (kind) {
             case WRITES -> {
-                state().raiseRefMillis(in.int64());
-                yield state().applyInOrder(ReplicationFields.WRITES.read(in))
+                state.raiseRefMillis(in.int64());
+                yield state.applyInOrder(ReplicationFields.WRITES.read(in))
                         .thenApply(all -> received(from, all));
             }
             case RENEWALS -> {
                 for (RegistrationKey key : ReplicationMessages.KEYS.read(in)) {
                     Renew renew = new Renew(key.service(), key.client(), runtime.steadyMillis());
-                    var _ = dependencies.local().append(renew);
+                    var _ = local.append(renew);
                 }
                 yield CompletableFuture.completedStage(new byte[0]);
             }
-            case REPORT -> {
-                Report theirs = ReplicationMessages.REPORT.read(in);
-                state().raiseRefMillis(theirs.refMillis());
-                yield report(from)
-                        .thenApply(
-                                mine -> {
-                                    loop.execute(() -> compareDigests(from, mine.digest(), theirs));
-                                    return ReplicationMessages.REPORT.encode(mine);
-                                });
-            }
+            case REPORT -> answerReport(from, ReplicationMessages.REPORT.read(in));
             case STATE_PIECE ->
                     transfer.serve(from, ReplicationMessages.PIECE_REQUEST.read(in))
                             .thenApply(ReplicationMessages.PIECE::encode);
             case COMMAND ->
-                    state().applyForwarded(ReplicationMessages.command(in, runtime.steadyMillis()))
+                    state.applyForwarded(ReplicationMessages.command(in, runtime.steadyMillis()))
                             .thenApply(EphemeralReplication::performed);
         };
+    }
+
+    private CompletionStage<byte[]> answerReport(NodeId from, Report theirs) {
+        state.raiseRefMillis(theirs.refMillis());
+        return report(from)
+                .thenApply(
+                        mine -> {
+                            loop.execute(() -> compareDigests(from, mine.digest(), theirs));
+                            return ReplicationMessages.REPORT.encode(mine);
+                        });
     }
 
     /**

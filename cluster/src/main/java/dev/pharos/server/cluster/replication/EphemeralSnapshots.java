@@ -98,7 +98,7 @@ public final class EphemeralSnapshots implements AutoCloseable {
         closed = true;
         save();
         try {
-            startNewJournal();
+            journal.startNewFile();
         } catch (IOException e) {
             LOG.warn("could not close the journal of instances: {}", e.toString());
         }
@@ -179,16 +179,14 @@ public final class EphemeralSnapshots implements AutoCloseable {
     }
 
     private void append(List<Delta> batch) {
-        synchronized (journal) {
-            try {
-                journal.append(batch);
-            } catch (IOException e) {
-                LOG.debug(
-                        "could not append changes of ephemeral instances to the journal file; the"
-                                + " next snapshot will save them: {}",
-                        // Debug level is enough. If the next snapshot fails too, it logs a warning.
-                        e.toString());
-            }
+        try {
+            journal.append(batch);
+        } catch (IOException e) {
+            // Debug level is enough. If the next snapshot fails too, it logs a warning.
+            LOG.debug(
+                    "could not append changes of ephemeral instances to the journal file; the next"
+                            + " snapshot will save them: {}",
+                    e.toString());
         }
     }
 
@@ -228,9 +226,9 @@ public final class EphemeralSnapshots implements AutoCloseable {
         try {
             // Do not start a new journal file if the last snapshot has failed. Only a successful
             // snapshot deletes journal files, so they would pile up.
-            long last = failing ? 0 : startNewJournal();
+            long last = failing ? 0 : journal.startNewFile();
             file.write(state.ephemeralSnapshot().toCompletableFuture().join());
-            forget(last);
+            journal.deleteUpTo(last);
             if (failing) {
                 LOG.info("the snapshot of instances can be written again");
             }
@@ -244,21 +242,6 @@ public final class EphemeralSnapshots implements AutoCloseable {
                         messageOf(e));
             }
             failing = true;
-        }
-    }
-
-    /**
-     * Starts a new journal file. The next snapshot will include all writes in the earlier files.
-     */
-    private long startNewJournal() throws IOException {
-        synchronized (journal) {
-            return journal.startNewFile();
-        }
-    }
-
-    private void forget(long last) throws IOException {
-        synchronized (journal) {
-            journal.deleteUpTo(last);
         }
     }
 

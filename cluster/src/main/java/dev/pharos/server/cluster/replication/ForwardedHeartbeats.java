@@ -26,6 +26,7 @@ import java.util.function.Function;
  * harmless because each instance soon sends its next heartbeat.
  */
 final class ForwardedHeartbeats {
+    private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final int WAITING_MAX = 1 << 17;
 
     /**
@@ -42,7 +43,7 @@ final class ForwardedHeartbeats {
 
     private final NodeRuntime runtime;
     private final PeerNetwork network;
-    private final Duration interval;
+
     private final Executor loop;
     private final Function<RegistrationKey, NodeId> owner;
     private final Set<RegistrationKey> waiting = ConcurrentHashMap.newKeySet();
@@ -51,12 +52,11 @@ final class ForwardedHeartbeats {
     ForwardedHeartbeats(
             NodeRuntime runtime,
             PeerNetwork network,
-            Duration interval,
             Executor loop,
             Function<RegistrationKey, NodeId> owner) {
         this.runtime = runtime;
         this.network = network;
-        this.interval = interval;
+
         this.loop = loop;
         this.owner = owner;
     }
@@ -68,7 +68,7 @@ final class ForwardedHeartbeats {
         }
         if (!planned.get() && planned.compareAndSet(false, true)) {
             long queuedMillis = runtime.steadyMillis();
-            runtime.after(interval, loop, () -> send(queuedMillis));
+            runtime.after(INTERVAL, loop, () -> send(queuedMillis));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.pharos.core.replication.Digest;
 import dev.pharos.core.replication.LiveNodes.Presence;
 import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.core.replication.VersionVector;
+import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +24,12 @@ final class ReplicationPeer {
      * transit.
      */
     private static final int UNEQUAL_ROUNDS_MAX = 15;
+
+    /** The time without a message after which a node counts as unreachable. */
+    private static final long TIMEOUT_MILLIS = 5_000;
+
+    /** The time after which the instances of an unreachable node are removed permanently. */
+    static final long LOST_AFTER_MILLIS = Duration.ofHours(1).toMillis();
 
     final NodeId id;
     private long heardMillis;
@@ -133,10 +140,6 @@ final class ReplicationPeer {
         isConnected = false;
     }
 
-    long boot() {
-        return boot;
-    }
-
     /** Returns the version vector that the peer reported last. */
     VersionVector seen() {
         return seen;
@@ -154,10 +157,10 @@ final class ReplicationPeer {
      */
     Presence presence(ReplicationSettings settings, long nowMillis) {
         long missing = silentMillis(nowMillis);
-        if (isConnected && nowMillis - heardMillis <= settings.timeout().toMillis()) {
+        if (isConnected && nowMillis - heardMillis <= TIMEOUT_MILLIS) {
             Presence before = isShown() ? Presence.AWAY : Presence.HIDDEN;
             presence = compared ? Presence.PRESENT : before;
-        } else if (missing > settings.lostAfter().toMillis()) {
+        } else if (missing > LOST_AFTER_MILLIS) {
             presence = Presence.LOST;
         } else {
             GracePeriod grace = new GracePeriod(nowMillis - missing, settings.grace().toMillis());

@@ -123,7 +123,7 @@ final class ReplicationPeers {
         List<NodeId> removed = new ArrayList<>();
         boolean hasMajority =
                 2 * (1 + members.stream().filter(this::isPresent).count()) > members.size() + 1;
-        boolean complete = allNamed || now - startMillis > settings.lostAfter().toMillis();
+        boolean complete = allNamed || now - startMillis > ReplicationPeer.LOST_AFTER_MILLIS;
         for (ReplicationPeer peer : peers.values()) {
             boolean member = members.contains(peer.id);
             Presence presence = peer.presence(settings, now);
@@ -137,7 +137,7 @@ final class ReplicationPeers {
                 // Hide the peer's instances instead of removing them.
                 presence = Presence.HIDDEN;
             }
-            seen.put(peer.id, new LiveNodes.Peer(peer.boot(), presence));
+            seen.put(peer.id, new LiveNodes.Peer(peer.incarnation().boot(), presence));
             if (member
                     && presence == Presence.PRESENT
                     && peer.reachesThis()

@@ -92,13 +92,11 @@ final class StateTransfer {
         if (outgoingState == null
                 || outgoingState.number() != pieceRequest.copy()
                 || pieceRequest.from() < 0) {
+            String reason =
+                    "the transfer of ephemeral instances must start again: this node no longer has"
+                            + " copy %s, which it was sending to node %s";
             return CompletableFuture.failedStage(
-                    new IllegalStateException(
-                            "the transfer of ephemeral instances must start again: this node no"
-                                    + " longer has copy "
-                                    + pieceRequest.copy()
-                                    + ", which it was sending to node "
-                                    + from));
+                    new IllegalStateException(reason.formatted(pieceRequest.copy(), from)));
         }
         Piece piece = outgoingState.piece(pieceRequest.from());
         if (piece.next().isEmpty()) {

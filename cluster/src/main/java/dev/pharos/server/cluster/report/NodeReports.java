@@ -7,7 +7,6 @@ import dev.pharos.server.cluster.transport.PeerProblem;
 import dev.pharos.server.cluster.transport.PeerStatus;
 import dev.pharos.server.cluster.transport.PeerTarget;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.SeedNode;
 import java.time.Duration;
@@ -122,12 +121,9 @@ public final class NodeReports implements PeerNetwork.MessageHandler {
         lastSent = now;
         byte[] message = own.sentAt(runtime.millis()).encode();
         for (PeerStatus status : now.peers) {
-            if (status.reached()) {
-                status.handshake()
-                        .ifPresent(
-                                node ->
-                                        connections.send(
-                                                node.id(), PeerNetwork.Topic.MEMBERSHIP, message));
+            if (status.reached() && status.handshake().isPresent()) {
+                connections.send(
+                        status.handshake().get().id(), PeerNetwork.Topic.MEMBERSHIP, message);
             }
         }
     }
@@ -153,51 +149,26 @@ public final class NodeReports implements PeerNetwork.MessageHandler {
         return all;
     }
 
-    /** Returns the last reported Raft status of each node, even if the report has expired. */
-    public Map<NodeId, RaftStatus> raftStatuses() {
-        Map<NodeId, RaftStatus> all = new TreeMap<>();
-        receivedReports.forEach(
-                (node, one) -> one.report.status().ifPresent(status -> all.put(node, status)));
-        return all;
-    }
-
     /** Returns the status of the node at each of these node list entries, in the same order. */
     public List<SeedStatus> statuses(Collection<SeedNode> seeds, Predicate<Handshake> isSelf) {
         List<PeerStatus> status = connections.status();
-        return seeds.stream().map(seed -> statuses(seed, status, isSelf)).toList();
+        return seeds.stream().map(seed -> statusOf(seed, status, isSelf)).toList();
     }
 
-    private SeedStatus statuses(
-            SeedNode seed, List<PeerStatus> status, Predicate<Handshake> isSelf) {
-        return status.stream()
-                .filter(one -> one.target().entry().equals(seed.address()))
-                .findFirst()
-                .map(one -> statusOf(seed, one, isSelf))
-                .orElseGet(() -> unseen(seed));
-    }
-
-    private SeedStatus statusOf(SeedNode seed, PeerStatus status, Predicate<Handshake> isSelf) {
-        Optional<NodeReport> report =
-                status.reached()
-                        ? status.handshake().flatMap(node -> of(node.id()))
-                        : Optional.empty();
-        boolean self = status.handshake().filter(isSelf).isPresent();
+    private SeedStatus statusOf(SeedNode seed, List<PeerStatus> all, Predicate<Handshake> isSelf) {
+        for (PeerStatus status : all) {
+            if (status.target().entry().equals(seed.address())) {
+                Optional<Handshake> node = status.handshake();
+                PeerProblem problem =
+                        node.filter(isSelf).isPresent() ? PeerProblem.NONE : status.problem();
+                Optional<NodeReport> report =
+                        node.filter(_ -> status.reached()).flatMap(one -> of(one.id()));
+                return new SeedStatus(
+                        seed, node, status.reached(), status.sinceMillis(), problem, report);
+            }
+        }
+        long now = runtime.steadyMillis();
         return new SeedStatus(
-                seed,
-                status.handshake(),
-                status.reached(),
-                status.sinceMillis(),
-                self ? PeerProblem.NONE : status.problem(),
-                report);
-    }
-
-    private SeedStatus unseen(SeedNode seed) {
-        return new SeedStatus(
-                seed,
-                Optional.empty(),
-                false,
-                runtime.steadyMillis(),
-                PeerProblem.UNTRIED,
-                Optional.empty());
+                seed, Optional.empty(), false, now, PeerProblem.UNTRIED, Optional.empty());
     }
 }

@@ -24,11 +24,6 @@ public record SeedList(
         Optional<DnsName> dnsName,
         Optional<Phrase> problem,
         List<List<String>> repeated) {
-    /** Creates a list without repeated entries. */
-    public SeedList(
-            SeedNodes seeds, String source, Optional<DnsName> dnsName, Optional<Phrase> problem) {
-        this(seeds, source, dnsName, problem, List.of());
-    }
 
     /**
      * A DNS name that resolves to the addresses of all nodes.

@@ -159,6 +159,6 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
         List<SeedNode> found = resolve(seed);
         SeedNodes nodes = new SeedNodes(found.isEmpty() ? List.of(seed) : found);
         SeedList.DnsName resolved = new SeedList.DnsName(name, found.size(), settings.size());
-        return new SeedList(nodes, source, Optional.of(resolved), Optional.empty());
+        return new SeedList(nodes, source, Optional.of(resolved), Optional.empty(), List.of());
     }
 }

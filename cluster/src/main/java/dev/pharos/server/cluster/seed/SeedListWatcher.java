@@ -39,11 +39,7 @@ public final class SeedListWatcher {
          * A setting, whose value does not change while the node runs. {@code key} is the name of
          * the setting.
          */
-        record InKey(Phrase key, String text) implements Location {
-            public InKey(String key, String text) {
-                this(Phrase.of(key), text);
-            }
-        }
+        record InKey(Phrase key, String text) implements Location {}
     }
 
     /**
@@ -54,12 +50,7 @@ public final class SeedListWatcher {
      * @param ownHost the host that this node announces
      */
     public record Settings(
-            Location location, int standardPort, int size, Optional<String> ownHost) {
-        /** Creates the settings for a node whose own host is unknown. */
-        public Settings(Location location, int standardPort, int size) {
-            this(location, standardPort, size, Optional.empty());
-        }
-    }
+            Location location, int standardPort, int size, Optional<String> ownHost) {}
 
     /** Resolves host names. May block. */
     public interface Resolver {

@@ -5,6 +5,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.transport.ClusterSecret.Transcript;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.cluster.PeerNetwork;
@@ -50,7 +51,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private static final Duration DROP_LOG_INTERVAL = Duration.ofSeconds(10);
 
     private final PeerContext peerContext;
-    private final Admission admission;
+    private final PeerListener listener;
     private final Channel channel;
     private final String nonce;
     private final AtomicInteger answering = new AtomicInteger();
@@ -59,40 +60,17 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     /** Counts the frame that is arriving. */
     private BufferBudget.Holding arriving;
 
-    private @Nullable Exchanged exchanged;
+    private @Nullable Transcript exchanged;
     private @Nullable NodeId from;
     private long connectedNanos;
     private long heardNanos;
     private long nextDropLogNanos;
 
-    /** Decides which connections are accepted, and which handler gets their messages. */
-    interface Admission {
-        Handshake self();
-
-        /**
-         * Returns the reason why a node with this handshake is refused, or empty if it is accepted.
-         */
-        Optional<Phrase> refusal(Handshake handshake, InetSocketAddress remote);
-
-        /**
-         * Registers an authenticated node. Returns empty on success, or the reason why the node is
-         * refused.
-         */
-        Optional<Phrase> register(Handshake handshake, InboundConnection connection);
-
-        void unregister(Handshake handshake, InboundConnection connection);
-
-        Optional<PeerNetwork.MessageHandler> answering(int topic);
-    }
-
-    private record Exchanged(ClusterSecret.Transcript transcript, Handshake handshake) {}
-
-    InboundConnection(
-            PeerContext peerContext, Admission admission, Channel channel, BufferBudget messages) {
-        this.caller = messages.holding();
+    InboundConnection(PeerContext peerContext, PeerListener listener, Channel channel) {
+        this.caller = listener.messages.holding();
         this.arriving = caller.sibling();
         this.peerContext = peerContext;
-        this.admission = admission;
+        this.listener = listener;
         this.channel = channel;
         this.nonce = peerContext.secret().nonce();
     }
@@ -122,13 +100,13 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, PeerFrame frame) {
         heardNanos = peerContext.runtime().nanos();
-        switch (frame.kind) {
+        switch (frame.kind()) {
             case HELLO -> handleHello(frame.fields());
             case PROOF -> handleProof(context, frame.fields());
             case PING -> handlePing();
             case MESSAGE, REQUEST -> handleMessage(frame);
             case WELCOME, ACCEPT, REFUSE, PONG, ANSWER, FAILURE ->
-                    refuse(frame.kind + " was sent out of order in the protocol between nodes");
+                    refuse(frame.kind() + " was sent out of order in the protocol between nodes");
         }
         arriving.resize(0);
     }
@@ -162,15 +140,14 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         String theirs = in.text();
         Handshake handshake = Handshake.FORMAT.read(in);
         Optional<Phrase> refusal =
-                admission.refusal(handshake, (InetSocketAddress) channel.remoteAddress());
+                listener.refusal(handshake, (InetSocketAddress) channel.remoteAddress());
         if (refusal.isPresent()) {
             refuse(refusal.get());
             return;
         }
-        Handshake self = admission.self();
-        ClusterSecret.Transcript transcript =
-                new ClusterSecret.Transcript(theirs, handshake, nonce, self);
-        exchanged = new Exchanged(transcript, handshake);
+        Handshake self = peerContext.self().get();
+        Transcript transcript = new Transcript(theirs, handshake, nonce, self);
+        exchanged = transcript;
         send(
                 PeerFrame.of(
                         PeerFrame.Kind.WELCOME,
@@ -184,24 +161,24 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     }
 
     private void handleProof(ChannelHandlerContext context, ByteReader in) {
-        Exchanged before = exchanged;
+        Transcript before = exchanged;
         if (before == null || from != null) {
             refuse("the handshake message PROOF was sent out of order");
             return;
         }
-        if (!peerContext.secret().accepts(in.text(), PeerFrame.Kind.PROOF, before.transcript())) {
+        if (!peerContext.secret().accepts(in.text(), PeerFrame.Kind.PROOF, before)) {
             refuse(
                     new Phrase(
                             "the secret is not that of this cluster; set the same"
                                     + " pharos.cluster.secret on all nodes"));
             return;
         }
-        Optional<Phrase> refusal = admission.register(before.handshake(), this);
+        Optional<Phrase> refusal = listener.register(before.dialler(), this);
         if (refusal.isPresent()) {
             refuse(refusal.get());
             return;
         }
-        from = before.handshake().id();
+        from = before.dialler().id();
         context.pipeline().get(PeerFrameCodec.class).setAuthenticated();
         send(PeerFrame.of(PeerFrame.Kind.ACCEPT));
     }
@@ -209,11 +186,11 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private void handleMessage(PeerFrame frame) {
         NodeId node = from;
         if (node == null) {
-            refuse(frame.kind + " was sent out of order in the protocol between nodes");
+            refuse(frame.kind() + " was sent out of order in the protocol between nodes");
             return;
         }
-        Optional<PeerNetwork.MessageHandler> handler = admission.answering(frame.topic);
-        if (frame.isDropped) {
+        Optional<PeerNetwork.MessageHandler> handler = listener.answering(frame.topic());
+        if (frame.isDropped()) {
             drop(frame, caller.budget().overload().message());
         } else if (handler.isEmpty()) {
             fail(frame, "the receiving node does not handle this kind of request yet");
@@ -225,7 +202,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
                             + ANSWERING_MAX
                             + " requests");
         } else {
-            answer(frame, handler.get().answer(node, frame.body));
+            answer(frame, handler.get().answer(node, frame.body()));
         }
     }
 
@@ -241,7 +218,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
                                 fail(
                                         frame,
                                         String.valueOf(StageFailures.cause(failure).getMessage()));
-                            } else if (frame.kind == PeerFrame.Kind.REQUEST) {
+                            } else if (frame.kind() == PeerFrame.Kind.REQUEST) {
                                 send(frame.answered(PeerFrame.Kind.ANSWER, body));
                             }
                         });
@@ -257,7 +234,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     }
 
     private void fail(PeerFrame frame, String reason) {
-        if (frame.kind == PeerFrame.Kind.REQUEST) {
+        if (frame.kind() == PeerFrame.Kind.REQUEST) {
             byte[] body = ByteWriter.encode(out -> out.text(reason));
             send(frame.answered(PeerFrame.Kind.FAILURE, body));
         }
@@ -274,7 +251,8 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
                         PeerFrame.Kind.REFUSE,
                         out -> {
                             out.text(reason.english());
-                            out.optional(Optional.of(admission.self()), Handshake.FORMAT::write);
+                            out.optional(
+                                    Optional.of(peerContext.self().get()), Handshake.FORMAT::write);
                             // Release 0.4.0 stops reading here.
                             out.text(reason.encodeFlat());
                         });
@@ -302,12 +280,12 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
      * Closes the connection if the node has no memory for the frame.
      */
     private void send(PeerFrame frame) {
-        if (frame.body.length <= SMALL_BYTES && channel.isWritable()) {
+        if (frame.body().length <= SMALL_BYTES && channel.isWritable()) {
             var _ = channel.writeAndFlush(frame, channel.voidPromise());
             return;
         }
         BufferBudget.Holding unsent = caller.sibling();
-        if (unsent.resize(FRAME_BYTES + frame.body.length)) {
+        if (unsent.resize(FRAME_BYTES + frame.body().length)) {
             channel.writeAndFlush(frame).addListener(_ -> unsent.close());
         } else if (channel.isActive()) {
             LOG.warn(
@@ -322,7 +300,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     public void channelInactive(ChannelHandlerContext context) {
         arriving.close();
         if (exchanged != null && from != null) {
-            admission.unregister(exchanged.handshake(), this);
+            listener.unregister(exchanged.dialler(), this);
         }
     }
 

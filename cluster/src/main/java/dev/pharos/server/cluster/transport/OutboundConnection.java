@@ -33,10 +33,9 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private boolean awaitsPong;
     private PeerProblem problem = PeerProblem.CLOSED;
 
-    OutboundConnection(
-            PeerContext peerContext, Handshake self, PeerConnector connector, Channel channel) {
+    OutboundConnection(PeerContext peerContext, PeerConnector connector, Channel channel) {
         this.peerContext = peerContext;
-        this.self = self;
+        this.self = peerContext.self().get();
         this.connector = connector;
         this.channel = channel;
         this.pending = new PendingCalls(peerContext.runtime());
@@ -95,19 +94,19 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, PeerFrame frame) {
         heardNanos = peerContext.runtime().nanos();
-        switch (frame.kind) {
+        switch (frame.kind()) {
             case WELCOME -> handleWelcome(frame.fields());
             case ACCEPT -> handleAccept(context);
             case REFUSE -> handleRefusal(frame.fields());
             case ANSWER, FAILURE -> pending.answer(frame);
-            case PONG -> handlePong(frame.call);
+            case PONG -> handlePong(frame.call());
             case HELLO, PROOF, PING, MESSAGE, REQUEST ->
                     end(
                             PeerProblem.failed(
                                     new Phrase(
                                                     "the other node sent the message {kind} out of"
                                                             + " order")
-                                            .with("kind", frame.kind)));
+                                            .with("kind", frame.kind())));
         }
     }
 
@@ -183,11 +182,8 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         pending.expire();
         long quietNanos = peerContext.runtime().nanos() - heardNanos;
         if (quietNanos > peerContext.settings().timeout().toNanos()) {
-            end(
-                    Kind.SILENT,
-                    "it has been silent for more than "
-                            + peerContext.settings().timeout().toMillis()
-                            + " ms");
+            long millis = peerContext.settings().timeout().toMillis();
+            end(new PeerProblem(Kind.SILENT, "it has been silent for more than " + millis + " ms"));
             return;
         }
         // A check may run early, so a ping is due after three quarters of the interval.
@@ -225,10 +221,6 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     private void send(PeerFrame frame) {
         var _ = channel.writeAndFlush(frame, channel.voidPromise());
-    }
-
-    private void end(Kind kind, String reason) {
-        end(new PeerProblem(kind, reason));
     }
 
     private void end(PeerProblem reason) {

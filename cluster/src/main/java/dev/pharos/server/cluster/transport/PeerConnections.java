@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,7 +46,7 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
     private final EventLoopGroup loops;
     private final Bootstrap bootstrap;
     private final PeerListener listener;
-    private final ConnectedRoutes connectedRoutes = new ConnectedRoutes();
+
     private final Map<PeerTarget, PeerConnector> connectors = new LinkedHashMap<>();
     private final ConcurrentMap<NodeId, OutboundConnection> routes = new ConcurrentHashMap<>();
     private final ConcurrentMap<OutboundConnection, NodeId> open = new ConcurrentHashMap<>();
@@ -58,7 +59,11 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
             throws IOException {
         this.context =
                 new PeerContext(
-                        runtime, settings, new ClusterSecret(settings.secret()), new PeerMeter());
+                        runtime,
+                        settings,
+                        new ClusterSecret(settings.secret()),
+                        new PeerMeter(),
+                        () -> this.self);
         this.self = self;
         this.loops =
                 new MultiThreadIoEventLoopGroup(
@@ -73,8 +78,7 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
                         .option(
                                 ChannelOption.WRITE_BUFFER_WATER_MARK,
                                 new WriteBufferWaterMark(UNSENT_LOW_BYTES, UNSENT_HIGH_BYTES));
-        this.listener =
-                new PeerListener(context, () -> this.self, this::expects, this::handleInbound);
+        this.listener = new PeerListener(context, this);
         try {
             listener.open(loops);
         } catch (IOException e) {
@@ -102,7 +106,7 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
 
     /** Returns the memory limit for the messages of other nodes and for their unread answers. */
     public BufferBudget messageBudget() {
-        return listener.messageBudget();
+        return listener.messages;
     }
 
     /**
@@ -120,21 +124,15 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
     public void setTargets(Collection<PeerTarget> targets) {
         Phrase reason = new Phrase("this node no longer needs a connection to that node");
         synchronized (connectors) {
-            connectors
-                    .entrySet()
-                    .removeIf(
-                            entry -> {
-                                boolean gone = !targets.contains(entry.getKey());
-                                if (gone) {
-                                    entry.getValue().close(reason);
-                                }
-                                return gone;
-                            });
+            for (PeerTarget old : List.copyOf(connectors.keySet())) {
+                if (!targets.contains(old)) {
+                    Objects.requireNonNull(connectors.remove(old)).close(reason);
+                }
+            }
             for (PeerTarget target : targets) {
                 if (!closed && !connectors.containsKey(target)) {
                     PeerConnector connector =
-                            new PeerConnector(
-                                    target, context, loops.next(), bootstrap, connectedRoutes);
+                            new PeerConnector(target, context, loops.next(), bootstrap, this);
                     connectors.put(target, connector);
                     connector.start();
                 }
@@ -285,7 +283,7 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
      * Returns whether the address is a loopback address, or belongs to a node that this node
      * connects to.
      */
-    private boolean expects(InetAddress remote) {
+    boolean expects(InetAddress remote) {
         synchronized (connectors) {
             return remote.isLoopbackAddress()
                     || connectors.values().stream()
@@ -297,7 +295,7 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
      * Called when another node has connected to this node or has disconnected. If this node is
      * waiting to retry its own connection to that node, it retries immediately.
      */
-    private void handleInbound(Handshake handshake) {
+    void handleInbound(Handshake handshake) {
         synchronized (connectors) {
             connectors.values().forEach(connector -> connector.connectNow(handshake));
         }
@@ -305,42 +303,31 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
     }
 
     /**
-     * Maps node ids to outgoing connections. If there are several connections to one node, its
-     * messages use the first connection.
+     * Adds a connection. If there are several to one node, its messages use the first connection.
      */
-    private final class ConnectedRoutes implements PeerConnector.PeerRoutes {
-        @Override
-        public Handshake self() {
-            return self;
+    void opened(NodeId node, OutboundConnection outboundConnection) {
+        open.put(outboundConnection, node);
+        if (routes.putIfAbsent(node, outboundConnection) == null) {
+            reachabilityListeners.forEach(one -> one.changed(node, true));
         }
+    }
 
-        @Override
-        public void opened(NodeId node, OutboundConnection outboundConnection) {
-            open.put(outboundConnection, node);
-            if (routes.putIfAbsent(node, outboundConnection) == null) {
-                reachabilityListeners.forEach(one -> one.changed(node, true));
+    void closed(OutboundConnection outboundConnection) {
+        NodeId node = open.remove(outboundConnection);
+        if (node == null || !routes.remove(node, outboundConnection)) {
+            return;
+        }
+        for (Map.Entry<OutboundConnection, NodeId> other : open.entrySet()) {
+            if (other.getValue().equals(node)) {
+                routes.putIfAbsent(node, other.getKey());
             }
         }
+        if (!routes.containsKey(node)) {
+            reachabilityListeners.forEach(one -> one.changed(node, false));
+        }
+    }
 
-        @Override
-        public void closed(OutboundConnection outboundConnection) {
-            NodeId node = open.remove(outboundConnection);
-            if (node == null || !routes.remove(node, outboundConnection)) {
-                return;
-            }
-            for (Map.Entry<OutboundConnection, NodeId> other : open.entrySet()) {
-                if (other.getValue().equals(node)) {
-                    routes.putIfAbsent(node, other.getKey());
-                }
-            }
-            if (!routes.containsKey(node)) {
-                reachabilityListeners.forEach(one -> one.changed(node, false));
-            }
-        }
-
-        @Override
-        public void changed() {
-            statusListeners.forEach(Runnable::run);
-        }
+    void changed() {
+        statusListeners.forEach(Runnable::run);
     }
 }

@@ -62,7 +62,7 @@ final class PeerConnector {
     private final PeerContext context;
     private final EventLoop loop;
     private final Bootstrap bootstrap;
-    private final PeerRoutes routes;
+    private final PeerConnections owner;
     private Duration pause = PAUSE_MIN;
     private boolean closed;
 
@@ -86,28 +86,17 @@ final class PeerConnector {
     /** The addresses that the target's host name resolves to. */
     private volatile List<InetAddress> addresses = List.of();
 
-    /** Maps nodes to their open connections. */
-    interface PeerRoutes {
-        Handshake self();
-
-        void opened(NodeId node, OutboundConnection outboundConnection);
-
-        void closed(OutboundConnection outboundConnection);
-
-        void changed();
-    }
-
     PeerConnector(
             PeerTarget target,
             PeerContext context,
             EventLoop loop,
             Bootstrap bootstrap,
-            PeerRoutes routes) {
+            PeerConnections owner) {
         this.target = target;
         this.context = context;
         this.loop = loop;
         this.bootstrap = bootstrap;
-        this.routes = routes;
+        this.owner = owner;
         this.status =
                 new PeerStatus(
                         target,
@@ -162,13 +151,11 @@ final class PeerConnector {
 
     /** Closes the connection if the target belongs to another cluster. */
     void closeIfOtherCluster(Handshake self) {
-        if (status.handshake().filter(self::isOfOtherCluster).isPresent()) {
-            closeConnection(
-                    new Phrase("it belongs to the cluster {cluster}")
-                            .with(
-                                    "cluster",
-                                    status.handshake().orElseThrow().cluster().orElseThrow()));
-        }
+        status.handshake()
+                .filter(self::isOfOtherCluster)
+                .flatMap(Handshake::cluster)
+                .map(id -> new Phrase("it belongs to the cluster {cluster}").with("cluster", id))
+                .ifPresent(this::closeConnection);
     }
 
     void close(Phrase reason) {
@@ -259,8 +246,7 @@ final class PeerConnector {
     }
 
     private void startHandshake(Channel channel) {
-        OutboundConnection outboundConnection =
-                new OutboundConnection(context, routes.self(), this, channel);
+        OutboundConnection outboundConnection = new OutboundConnection(context, this, channel);
         current = outboundConnection;
         if (context.settings().tls().isPresent() && !isPlain) {
             context.settings().tls().get().connect(channel, () -> isPlain = true);
@@ -270,14 +256,7 @@ final class PeerConnector {
     }
 
     void updateHandshake(Handshake handshake) {
-        PeerStatus now = status;
-        updateStatus(
-                new PeerStatus(
-                        target,
-                        Optional.of(handshake),
-                        now.reached(),
-                        now.sinceMillis(),
-                        now.problem()));
+        update(Optional.of(handshake), status.reached(), status.sinceMillis(), status.problem());
     }
 
     void answered(long nanos, long networkNanos) {
@@ -286,14 +265,7 @@ final class PeerConnector {
         if (networkNanos >= LATE.toNanos()) {
             lateMillis.add(context.runtime().steadyMillis());
         }
-        PeerStatus now = status;
-        updateStatus(
-                new PeerStatus(
-                        target,
-                        now.handshake(),
-                        now.reached(),
-                        now.sinceMillis(),
-                        networkProblem()));
+        update(status.handshake(), status.reached(), status.sinceMillis(), networkProblem());
     }
 
     private PeerProblem networkProblem() {
@@ -304,22 +276,16 @@ final class PeerConnector {
     void open(OutboundConnection outboundConnection, NodeId node) {
         pause = PAUSE_MIN;
         LOG.info("reached node={} at={}", node, target.socket());
-        updateStatus(
-                new PeerStatus(
-                        target,
-                        status.handshake(),
-                        true,
-                        context.runtime().steadyMillis(),
-                        networkProblem()));
+        update(status.handshake(), true, context.runtime().steadyMillis(), networkProblem());
         firstHandshake = firstHandshake.or(status::handshake);
-        routes.opened(node, outboundConnection);
+        owner.opened(node, outboundConnection);
     }
 
     void lost(OutboundConnection outboundConnection, PeerProblem problem) {
         if (outboundConnection.equals(current)) {
             current = null;
         }
-        routes.closed(outboundConnection);
+        owner.closed(outboundConnection);
         if (status.reached()) {
             LOG.info("connection to a node lost at={}: {}", target.socket(), problem);
         }
@@ -329,7 +295,7 @@ final class PeerConnector {
     private void failed(PeerProblem problem) {
         PeerStatus now = status;
         long since = now.reached() ? context.runtime().steadyMillis() : now.sinceMillis();
-        updateStatus(new PeerStatus(target, now.handshake(), false, since, problem));
+        update(now.handshake(), false, since, problem);
         if (!closed) {
             waiting = true;
             retry = context.runtime().after(nextPause(), loop, this::resolve);
@@ -337,7 +303,7 @@ final class PeerConnector {
     }
 
     private Duration nextPause() {
-        Handshake self = routes.self();
+        Handshake self = context.self().get();
         if (status.handshake().filter(self::isSameRun).isPresent()) {
             return PAUSE_SELF;
         }
@@ -347,10 +313,12 @@ final class PeerConnector {
         return duration;
     }
 
-    private void updateStatus(PeerStatus now) {
+    private void update(
+            Optional<Handshake> handshake, boolean reached, long sinceMillis, PeerProblem problem) {
+        PeerStatus now = new PeerStatus(target, handshake, reached, sinceMillis, problem);
         if (!now.equals(status)) {
             status = now;
-            routes.changed();
+            owner.changed();
         }
     }
 

@@ -7,8 +7,11 @@ import java.util.function.Consumer;
 /**
  * A frame on a connection between nodes. Every frame has a kind. Frames that carry a message also
  * have a topic, and a call number that matches an answer to its request.
+ *
+ * @param isDropped whether the body was dropped on arrival, because the node had no memory for it
  */
-final class PeerFrame {
+@SuppressWarnings("ArrayRecordComponent") // Frames are never compared.
+record PeerFrame(Kind kind, int topic, long call, byte[] body, boolean isDropped) {
     /**
      * The version of the protocol between nodes. Both nodes of a connection must use the same
      * version.
@@ -53,24 +56,8 @@ final class PeerFrame {
 
     private static final byte[] NOTHING = {};
 
-    final Kind kind;
-    final int topic;
-    final long call;
-    final byte[] body;
-
-    /** Whether the body was dropped on arrival, because the node had no memory for it. */
-    final boolean isDropped;
-
     PeerFrame(Kind kind, int topic, long call, byte[] body) {
         this(kind, topic, call, body, false);
-    }
-
-    private PeerFrame(Kind kind, int topic, long call, byte[] body, boolean isDropped) {
-        this.isDropped = isDropped;
-        this.kind = kind;
-        this.topic = topic;
-        this.call = call;
-        this.body = body;
     }
 
     static PeerFrame of(Kind kind) {

@@ -68,11 +68,11 @@ final class PeerFrameCodec extends ByteToMessageCodec<PeerFrame> {
 
     @Override
     protected void encode(ChannelHandlerContext context, PeerFrame frame, ByteBuf out) {
-        out.writeInt(PeerFrame.HEAD_BYTES + frame.body.length)
-                .writeByte(frame.kind.number)
-                .writeByte(frame.topic)
-                .writeLong(frame.kind == PeerFrame.Kind.PONG ? takeBusyNanos() : frame.call)
-                .writeBytes(frame.body);
+        out.writeInt(PeerFrame.HEAD_BYTES + frame.body().length)
+                .writeByte(frame.kind().number)
+                .writeByte(frame.topic())
+                .writeLong(frame.kind() == PeerFrame.Kind.PONG ? takeBusyNanos() : frame.call())
+                .writeBytes(frame.body());
     }
 
     @Override

@@ -13,16 +13,12 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,19 +27,18 @@ import org.slf4j.LoggerFactory;
  * Accepts connections from the nodes that are allowed in this cluster. Only one process is accepted
  * for each node id.
  */
-final class PeerListener implements InboundConnection.Admission {
+final class PeerListener {
     private static final Logger LOG = LoggerFactory.getLogger(PeerListener.class);
     private static final int CONNECTIONS_MAX = 256;
     private static final int LOGGED_REFUSALS_MAX = 256;
     private static final int HEAP_SHARE = 4;
 
-    private final BufferBudget messages =
+    final BufferBudget messages =
             BufferBudget.ofHeap("peer-messages", new Phrase("messages of other nodes"), HEAP_SHARE);
 
     private final PeerContext context;
-    private final Supplier<Handshake> self;
-    private final Predicate<InetAddress> expected;
-    private final Consumer<Handshake> onHandshake;
+    private final PeerConnections owner;
+
     private final PendingHandshakes pending;
 
     /** All open connections, including connections that have not authenticated. */
@@ -55,30 +50,16 @@ final class PeerListener implements InboundConnection.Admission {
     private final ConcurrentMap<NodeId, AcceptedPeer> acceptedPeers = new ConcurrentHashMap<>();
     private final ConcurrentMap<Integer, PeerNetwork.MessageHandler> handlers =
             new ConcurrentHashMap<>();
-    private final ConcurrentMap<String, Boolean> refused = new ConcurrentHashMap<>();
+    private final Set<String> refused = ConcurrentHashMap.newKeySet();
     private @Nullable Channel listening;
 
     private record AcceptedPeer(Handshake handshake, InboundConnection connection) {}
 
-    /**
-     * Creates a listener that does not accept connections yet.
-     *
-     * @param self supplies this node's current handshake
-     * @param expected tests whether a connection from an address is allowed when no cluster secret
-     *     is set
-     * @param onHandshake the callback that receives the handshake of each node that connects or
-     *     disconnects
-     */
-    PeerListener(
-            PeerContext context,
-            Supplier<Handshake> self,
-            Predicate<InetAddress> expected,
-            Consumer<Handshake> onHandshake) {
+    /** Creates a listener that does not accept connections yet. */
+    PeerListener(PeerContext context, PeerConnections owner) {
         this.context = context;
-        this.self = self;
-        this.expected = expected;
-        this.onHandshake = onHandshake;
-        this.pending = new PendingHandshakes(expected);
+        this.owner = owner;
+        this.pending = new PendingHandshakes(owner::expects);
     }
 
     void open(EventLoopGroup loops) throws IOException {
@@ -111,10 +92,6 @@ final class PeerListener implements InboundConnection.Admission {
         listening = bound.channel();
     }
 
-    BufferBudget messageBudget() {
-        return messages;
-    }
-
     int port() {
         Channel channel = listening;
         return channel == null ? 0 : ((InetSocketAddress) channel.localAddress()).getPort();
@@ -130,11 +107,9 @@ final class PeerListener implements InboundConnection.Admission {
 
     /** Closes the connections of nodes that belong to another cluster. */
     void closeOtherClusters() {
-        for (AcceptedPeer acceptedPeer : acceptedPeers.values()) {
-            if (acceptedPeer.handshake().isOfOtherCluster(self.get())) {
-                acceptedPeer.connection().close();
-            }
-        }
+        acceptedPeers.values().stream()
+                .filter(peer -> peer.handshake().isOfOtherCluster(context.self().get()))
+                .forEach(peer -> peer.connection().close());
     }
 
     /** Closes all connections. Nodes that are still allowed will reconnect. */
@@ -154,7 +129,7 @@ final class PeerListener implements InboundConnection.Admission {
         if (context.settings().tls().isPresent()) {
             context.settings().tls().get().accept(channel);
         }
-        InboundConnection connection = new InboundConnection(context, this, channel, messages);
+        InboundConnection connection = new InboundConnection(context, this, channel);
         connections.add(connection);
         pending.add(channel, ((InetSocketAddress) channel.remoteAddress()).getAddress());
         channel.closeFuture()
@@ -166,14 +141,9 @@ final class PeerListener implements InboundConnection.Admission {
         channel.pipeline().addLast(new PeerFrameCodec(connection::holdArriving), connection);
     }
 
-    @Override
-    public Handshake self() {
-        return self.get();
-    }
-
-    @Override
-    public Optional<Phrase> refusal(Handshake handshake, InetSocketAddress remote) {
-        Handshake own = self.get();
+    /** Returns why a node with this handshake is refused, or empty if it is accepted. */
+    Optional<Phrase> refusal(Handshake handshake, InetSocketAddress remote) {
+        Handshake own = context.self().get();
         Phrase reason;
         if (handshake.isCopyOf(own)) {
             reason =
@@ -192,7 +162,7 @@ final class PeerListener implements InboundConnection.Admission {
                             .with("cluster", own.cluster().orElseThrow())
                             .with("other", handshake.address())
                             .with("otherCluster", handshake.cluster().orElseThrow());
-        } else if (!context.secret().isSet() && !expected.test(remote.getAddress())) {
+        } else if (!context.secret().isSet() && !owner.expects(remote.getAddress())) {
             reason =
                     new Phrase(
                                     "{address} is not in the list of the node at {node}; add that"
@@ -203,8 +173,7 @@ final class PeerListener implements InboundConnection.Admission {
         } else {
             return Optional.empty();
         }
-        if (refused.size() < LOGGED_REFUSALS_MAX
-                && refused.putIfAbsent(reason.english(), true) == null) {
+        if (refused.size() < LOGGED_REFUSALS_MAX && refused.add(reason.english())) {
             LOG.warn("connection from another node refused: {}", reason);
         }
         return Optional.of(reason);
@@ -215,8 +184,7 @@ final class PeerListener implements InboundConnection.Admission {
      * is still connected. A restarted node is accepted, because its old connection is already
      * closed.
      */
-    @Override
-    public Optional<Phrase> register(Handshake handshake, InboundConnection connection) {
+    Optional<Phrase> register(Handshake handshake, InboundConnection connection) {
         if (authenticated.size() >= CONNECTIONS_MAX) {
             return Optional.of(
                     new Phrase("{max} nodes are already connected, which is the maximum")
@@ -237,20 +205,18 @@ final class PeerListener implements InboundConnection.Admission {
         }
         pending.remove(connection.channel());
         authenticated.add(connection);
-        onHandshake.accept(handshake);
+        owner.handleInbound(handshake);
         return Optional.empty();
     }
 
-    @Override
-    public void unregister(Handshake handshake, InboundConnection connection) {
+    void unregister(Handshake handshake, InboundConnection connection) {
         authenticated.remove(connection);
         if (acceptedPeers.remove(handshake.id(), new AcceptedPeer(handshake, connection))) {
-            onHandshake.accept(handshake);
+            owner.handleInbound(handshake);
         }
     }
 
-    @Override
-    public Optional<PeerNetwork.MessageHandler> answering(int topic) {
+    Optional<PeerNetwork.MessageHandler> answering(int topic) {
         return Optional.ofNullable(handlers.get(topic));
     }
 }

@@ -24,15 +24,6 @@ public record PeerSettings(
         Duration pingInterval,
         Duration timeout,
         Optional<TlsPort> tls) {
-    /** Creates settings without TLS. */
-    public PeerSettings(
-            InetSocketAddress bind,
-            Phrase key,
-            Optional<String> secret,
-            Duration pingInterval,
-            Duration timeout) {
-        this(bind, key, secret, pingInterval, timeout, Optional.empty());
-    }
 
     @Override
     public String toString() {

@@ -48,12 +48,12 @@ final class PendingCalls {
 
     /** Completes a call with its answer or its failure. Does nothing if the call has timed out. */
     void answer(PeerFrame frame) {
-        @Nullable Call call = waiting.remove(frame.call);
+        @Nullable Call call = waiting.remove(frame.call());
         if (call == null) {
             return;
         }
-        if (frame.kind == PeerFrame.Kind.ANSWER) {
-            call.reply().complete(frame.body);
+        if (frame.kind() == PeerFrame.Kind.ANSWER) {
+            call.reply().complete(frame.body());
         } else {
             call.reply().completeExceptionally(new PeerNetwork.FailureException(reason(frame)));
         }

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -293,7 +294,10 @@ final class ClusterCheckTest {
                 SeedListWatcher.open(
                         cluster.runtime(),
                         new SeedListWatcher.Settings(
-                                new SeedListWatcher.Location.InFile(cluster.file(place)), 1, 0),
+                                new SeedListWatcher.Location.InFile(cluster.file(place)),
+                                1,
+                                0,
+                                Optional.empty()),
                         _ -> List.of("127.0.0.9"));
         TestNode node = cluster.start(place, id, watcher, hasData);
         checks.put(node, new ClusterCheck(cluster.runtime(), node.membership(), watcher));

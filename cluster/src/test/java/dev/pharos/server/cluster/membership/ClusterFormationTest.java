@@ -113,9 +113,9 @@ final class ClusterFormationTest {
         ClusterObservation observation = clusterObservation("b", empty(), other("a", empty()));
         assertThat(leaderless(observation, ClusterFormation.decide(observation)).holdMillis())
                 .as("a founds")
-                .isEqualTo(NoLeaderReason.ADDING_MILLIS);
+                .isEqualTo(MembershipStatus.ADDING_MILLIS);
         assertThat(leaderless(observation, new ClusterFormation.Join("c1")).holdMillis())
-                .isEqualTo(NoLeaderReason.ADDING_MILLIS);
+                .isEqualTo(MembershipStatus.ADDING_MILLIS);
         SeedStatus nobody =
                 new SeedStatus(
                         entry(2),
@@ -132,10 +132,9 @@ final class ClusterFormationTest {
         for (RaftRole role : List.of(RaftRole.LEADER, RaftRole.CANDIDATE)) {
             ClusterObservation waiting = clusterObservation("b", empty(), other("a", member(role)));
             NoLeaderReason now =
-                    NoLeaderReason.determine(
-                            status(waiting, new ClusterFormation.Join("c1"), joining));
+                    status(waiting, new ClusterFormation.Join("c1"), joining).noLeader();
             assertThat(now.holdMillis())
-                    .isEqualTo(role == RaftRole.LEADER ? NoLeaderReason.ADDING_MILLIS : 0);
+                    .isEqualTo(role == RaftRole.LEADER ? MembershipStatus.ADDING_MILLIS : 0);
             assertThat(now.fault().message()).contains("is waiting to be added to the cluster c1");
         }
     }
@@ -148,8 +147,8 @@ final class ClusterFormationTest {
         ClusterObservation waiting =
                 clusterObservation("b", empty(), other("a", member(RaftRole.LEADER, others)));
         assertThat(
-                        NoLeaderReason.determine(
-                                        status(waiting, new ClusterFormation.Join("c1"), joining))
+                        status(waiting, new ClusterFormation.Join("c1"), joining)
+                                .noLeader()
                                 .holdMillis())
                 .isEqualTo(NoLeaderReason.ELECTION_MILLIS);
     }
@@ -162,8 +161,7 @@ final class ClusterFormationTest {
                 clusterObservation("b", filled(), other("a", member(RaftRole.CANDIDATE)));
 
         NoLeaderReason reason =
-                NoLeaderReason.determine(
-                        status(starting, new ClusterFormation.Join("c1"), content));
+                status(starting, new ClusterFormation.Join("c1"), content).noLeader();
 
         assertThat(reason.fault().message()).startsWith(SEEN + "this node is starting");
     }
@@ -187,11 +185,8 @@ final class ClusterFormationTest {
                 clusterObservation("b", following("c", voters), follower, leader);
 
         assertThat(
-                        NoLeaderReason.determine(
-                                        status(
-                                                observation,
-                                                new ClusterFormation.Join("c1"),
-                                                content))
+                        status(observation, new ClusterFormation.Join("c1"), content)
+                                .noLeader()
                                 .fault()
                                 .message())
                 .startsWith(
@@ -209,11 +204,11 @@ final class ClusterFormationTest {
                 ClusterStateFile.Content.BLANK.in(ClusterStateFile.Stage.MEMBER, "c1");
         Function<NodeReport, String> reason =
                 other ->
-                        NoLeaderReason.determine(
-                                        status(
-                                                clusterObservation("b", own, other("a", other)),
-                                                new ClusterFormation.Join("c1"),
-                                                content))
+                        status(
+                                        clusterObservation("b", own, other("a", other)),
+                                        new ClusterFormation.Join("c1"),
+                                        content)
+                                .noLeader()
                                 .fault()
                                 .message();
 
@@ -275,8 +270,8 @@ final class ClusterFormationTest {
                         .in(ClusterStateFile.Stage.MEMBER, "c1")
                         .with(new TreeMap<>(Map.of(new NodeId("a"), entry(2).address())));
         ClusterObservation observation = clusterObservation("b", own, other("new", empty()));
-        return NoLeaderReason.determine(
-                        status(observation, new ClusterFormation.Join("c1"), content))
+        return status(observation, new ClusterFormation.Join("c1"), content)
+                .noLeader()
                 .fault()
                 .message();
     }
@@ -312,16 +307,14 @@ final class ClusterFormationTest {
 
     private static NoLeaderReason leaderless(
             ClusterObservation observation, ClusterFormation formation) {
-        return NoLeaderReason.determine(
-                status(observation, formation, ClusterStateFile.Content.BLANK));
+        return status(observation, formation, ClusterStateFile.Content.BLANK).noLeader();
     }
 
-    private static ClusterMembership.MembershipStatus status(
+    private static MembershipStatus status(
             ClusterObservation observation,
             ClusterFormation formation,
             ClusterStateFile.Content content) {
-        return new ClusterMembership.MembershipStatus(
-                observation, Map.of(), formation, content, -1000, 0);
+        return new MembershipStatus(observation, Map.of(), formation, content, -1000, 0);
     }
 
     private static ClusterObservation clusterObservation(
@@ -331,7 +324,8 @@ final class ClusterFormationTest {
         seeds.add(
                 new SeedStatus(
                         entry(1), Optional.of(self), false, 0, PeerProblem.NONE, Optional.empty()));
-        SeedList seedList = new SeedList(LIST, "test", Optional.empty(), Optional.empty());
+        SeedList seedList =
+                new SeedList(LIST, "test", Optional.empty(), Optional.empty(), List.of());
         return new ClusterObservation(self, own, seedList, seeds);
     }
 

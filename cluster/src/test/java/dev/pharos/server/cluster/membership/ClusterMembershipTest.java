@@ -618,7 +618,10 @@ final class ClusterMembershipTest {
         return SeedListWatcher.open(
                 testCluster.runtime(),
                 new SeedListWatcher.Settings(
-                        new SeedListWatcher.Location.InKey("test", testCluster.name()), 1, 0),
+                        new SeedListWatcher.Location.InKey(Phrase.of("test"), testCluster.name()),
+                        1,
+                        0,
+                        Optional.empty()),
                 _ -> List.copyOf(hosts));
     }
 
@@ -631,7 +634,10 @@ final class ClusterMembershipTest {
         return SeedListWatcher.open(
                 testCluster.runtime(),
                 new SeedListWatcher.Settings(
-                        new SeedListWatcher.Location.InKey("test", named), 1, size),
+                        new SeedListWatcher.Location.InKey(Phrase.of("test"), named),
+                        1,
+                        size,
+                        Optional.empty()),
                 _ -> List.of("127.0.0.1"));
     }
 

@@ -152,7 +152,7 @@ public final class DnsFormationSimulation {
         SeedNode name = entry(new NodeAddress("nodes.example", 8848));
         SeedNodes seeds = new SeedNodes(found.isEmpty() ? List.of(name) : found);
         SeedList.DnsName stands = new SeedList.DnsName("nodes.example", found.size(), 0);
-        return new SeedList(seeds, "test", Optional.of(stands), Optional.empty());
+        return new SeedList(seeds, "test", Optional.of(stands), Optional.empty(), List.of());
     }
 
     private static SeedNode entry(NodeAddress address) {

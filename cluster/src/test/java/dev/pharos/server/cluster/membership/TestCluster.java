@@ -123,7 +123,10 @@ public final class TestCluster implements AutoCloseable {
                 SeedListWatcher.open(
                         runtime,
                         new SeedListWatcher.Settings(
-                                new SeedListWatcher.Location.InFile(file(place)), 1, 0),
+                                new SeedListWatcher.Location.InFile(file(place)),
+                                1,
+                                0,
+                                Optional.empty()),
                         _ -> List.of());
         return start(place, id, seedWatcher, hasData);
     }
@@ -168,7 +171,8 @@ public final class TestCluster implements AutoCloseable {
                         Phrase.of("test"),
                         Optional.empty(),
                         Duration.ofMillis(200),
-                        Duration.ofSeconds(5));
+                        Duration.ofSeconds(5),
+                        Optional.empty());
         PeerConnections connections = PeerConnections.open(runtime, settings, handshake);
         Path data = Files.createDirectories(folder.resolve("node" + place));
         ClusterStateFile stateFile = ClusterStateFile.open(data.resolve("cluster"));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
 import dev.pharos.server.cluster.raft.storage.SegmentLogSettings;
 import dev.pharos.server.cluster.raft.storage.SegmentLogStorage;
@@ -92,7 +93,8 @@ final class OfflineLogCopyTest {
                         (log, diskSpace) ->
                                 new SegmentLogStorage(log, segments, LogMeter.fresh(), diskSpace),
                         Optional.empty(),
-                        LogMeter.fresh());
+                        LogMeter.fresh(),
+                        Subjects.STANDARD);
         try (SystemRuntime runtime = new SystemRuntime((_, failure) -> broken.add(failure));
                 RaftLog log = RaftLog.start(runtime, settings, dependencies)) {
             List<String> found = List.copyOf(recordingState.applied());

@@ -14,11 +14,13 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.PersistentCommand;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
 import dev.pharos.server.cluster.raft.storage.SegmentLogSettings;
 import dev.pharos.server.cluster.raft.storage.SegmentLogStorage;
 import dev.pharos.server.cluster.raft.storage.SimDisk;
 import dev.pharos.server.metrics.LogMeter;
+import dev.pharos.server.metrics.WriteTimer;
 import dev.pharos.server.runtime.SystemRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -443,7 +445,8 @@ final class RaftLogTest {
                         Optional.of(recordingState),
                         (folder, _) -> storage.in(folder),
                         Optional.empty(),
-                        LogMeter.fresh()));
+                        LogMeter.fresh(),
+                        Subjects.STANDARD));
     }
 
     private RaftLog start(RecordingState recordingState, SimDisk disk) throws IOException {
@@ -459,9 +462,11 @@ final class RaftLogTest {
                                             InMemoryLogStorage.sign(log);
                                             return disk.log(SEGMENTS, each);
                                         },
-                                        diskSpace),
+                                        diskSpace,
+                                        new WriteTimer()),
                         Optional.empty(),
-                        LogMeter.fresh()));
+                        LogMeter.fresh(),
+                        Subjects.STANDARD));
     }
 
     private RaftSettings settings(

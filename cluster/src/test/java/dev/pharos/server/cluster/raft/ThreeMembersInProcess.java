@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.storage.LogStorage;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.membership.ConsensusGroup;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.member.ClusterAccess;
@@ -16,6 +17,7 @@ import dev.pharos.server.cluster.raft.storage.SegmentLogSettings;
 import dev.pharos.server.cluster.raft.storage.SegmentLogStorage;
 import dev.pharos.server.cluster.raft.storage.SimDisk;
 import dev.pharos.server.metrics.LogMeter;
+import dev.pharos.server.metrics.WriteTimer;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.RaftRole;
@@ -181,7 +183,8 @@ public final class ThreeMembersInProcess implements AutoCloseable {
                                 new ClusterAccess(
                                         hub.network(id),
                                         () -> new NoLeaderReason(NOBODY, holdMillis()))),
-                        LogMeter.fresh());
+                        LogMeter.fresh(),
+                        Subjects.STANDARD);
         try {
             RaftLog log = RaftLog.start(runtime, settings, dependencies);
             members.set(place, Optional.of(new RunningMember(id, runtime, recordingState, log)));
@@ -199,7 +202,8 @@ public final class ThreeMembersInProcess implements AutoCloseable {
         SimDisk disk = disks.get(place);
         return disk == null
                 ? new SegmentLogStorage(log, SEGMENTS, LogMeter.fresh(), diskSpace)
-                : new SegmentLogStorage(each -> disk.log(SEGMENTS, each), diskSpace);
+                : new SegmentLogStorage(
+                        each -> disk.log(SEGMENTS, each), diskSpace, new WriteTimer());
     }
 
     /** Ends a member so that the others see it vanish at once. */

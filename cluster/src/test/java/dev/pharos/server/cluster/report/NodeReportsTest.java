@@ -64,7 +64,8 @@ final class NodeReportsTest {
                         Phrase.of("test"),
                         Optional.empty(),
                         Duration.ofSeconds(1),
-                        Duration.ofMinutes(2)),
+                        Duration.ofMinutes(2),
+                        Optional.empty()),
                 self);
     }
 

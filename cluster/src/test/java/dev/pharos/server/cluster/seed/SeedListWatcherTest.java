@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.runtime.SystemRuntime;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -39,7 +40,7 @@ final class SeedListWatcherTest {
     private static String readAtNodeA(String list, int size) throws IOException {
         var settings =
                 new SeedListWatcher.Settings(
-                        new SeedListWatcher.Location.InKey("list", list),
+                        new SeedListWatcher.Location.InKey(Phrase.of("list"), list),
                         8848,
                         size,
                         Optional.of("a"));
@@ -102,7 +103,8 @@ final class SeedListWatcherTest {
     @Test
     void resolvesASingleNameToAllNodes() throws IOException {
         SeedListWatcher.Location location =
-                new SeedListWatcher.Location.InKey("nacos.member.list", "nodes.example:8850");
+                new SeedListWatcher.Location.InKey(
+                        Phrase.of("nacos.member.list"), "nodes.example:8850");
 
         SeedList few = open(location, 3, List.of("10.0.0.2", "10.0.0.1")).current();
         assertThat(few.seeds()).hasToString("10.0.0.1:8850,10.0.0.2:8850");
@@ -129,11 +131,14 @@ final class SeedListWatcherTest {
     @Test
     void keepsTheListWhileTheNameDoesNotResolve() throws IOException {
         SeedListWatcher.Location location =
-                new SeedListWatcher.Location.InKey("nacos.member.list", "nodes.example:8850");
+                new SeedListWatcher.Location.InKey(
+                        Phrase.of("nacos.member.list"), "nodes.example:8850");
         AtomicReference<List<String>> found = new AtomicReference<>(List.of());
         SeedListWatcher seedWatcher =
                 SeedListWatcher.open(
-                        runtime, new SeedListWatcher.Settings(location, 8848, 0), _ -> found.get());
+                        runtime,
+                        new SeedListWatcher.Settings(location, 8848, 0, Optional.empty()),
+                        _ -> found.get());
         seedWatcher.start(() -> {});
         found.set(List.of("10.0.0.1", "10.0.0.2"));
         await().until(() -> seedWatcher.current().seeds().seeds().size() == 2);
@@ -150,7 +155,8 @@ final class SeedListWatcherTest {
     @Test
     void takesTwoNamesForTwoNodes() throws IOException {
         SeedListWatcher.Location location =
-                new SeedListWatcher.Location.InKey("nacos.member.list", "one.example two.example");
+                new SeedListWatcher.Location.InKey(
+                        Phrase.of("nacos.member.list"), "one.example two.example");
 
         SeedList seedList = open(location, 0, List.of()).current();
         assertThat(seedList.seeds().seeds()).hasSize(2);
@@ -161,7 +167,7 @@ final class SeedListWatcherTest {
     void treatsLocalHostNamesLikeLoopbackAddresses() throws IOException {
         SeedListWatcher.Location several =
                 new SeedListWatcher.Location.InKey(
-                        "test", "localhost:8850 host:8851 127.0.0.1:8852");
+                        Phrase.of("test"), "localhost:8850 host:8851 127.0.0.1:8852");
         assertThat(open(several, 0, List.of("127.0.0.1")).current().seeds())
                 .hasToString("127.0.0.1:8850,127.0.0.1:8852,host:8851");
         assertThat(open(several, 0, List.of("127.0.1.1", "::1")).current().seeds().seeds())
@@ -175,7 +181,7 @@ final class SeedListWatcherTest {
     @Test
     void refusesOneNodeUnderTwoNames() {
         SeedListWatcher.Location twice =
-                new SeedListWatcher.Location.InKey("test", "localhost,host,127.0.0.1");
+                new SeedListWatcher.Location.InKey(Phrase.of("test"), "localhost,host,127.0.0.1");
         assertThatThrownBy(() -> open(twice, 0, List.of("127.0.0.1")))
                 .hasMessageStartingWith(
                         "test: the entries 127.0.0.1:8848, host:8848 refer to the same node");
@@ -185,6 +191,8 @@ final class SeedListWatcherTest {
             SeedListWatcher.Location location, int size, List<String> addresses)
             throws IOException {
         return SeedListWatcher.open(
-                runtime, new SeedListWatcher.Settings(location, 8848, size), _ -> addresses);
+                runtime,
+                new SeedListWatcher.Settings(location, 8848, size, Optional.empty()),
+                _ -> addresses);
     }
 }

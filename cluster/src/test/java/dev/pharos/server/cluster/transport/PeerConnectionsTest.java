@@ -391,7 +391,12 @@ final class PeerConnectionsTest {
     private static PeerSettings settings(int port, Optional<String> secret, long silence) {
         InetSocketAddress bind = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         return new PeerSettings(
-                bind, Phrase.of("test.port"), secret, PING, Duration.ofMillis(silence));
+                bind,
+                Phrase.of("test.port"),
+                secret,
+                PING,
+                Duration.ofMillis(silence),
+                Optional.empty());
     }
 
     private PeerConnections node(PeerSettings settings, Handshake handshake) {

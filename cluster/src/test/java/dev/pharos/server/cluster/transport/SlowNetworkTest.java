@@ -99,7 +99,8 @@ final class SlowNetworkTest {
                         Phrase.of("test.port"),
                         Optional.empty(),
                         Duration.ofMillis(50),
-                        Duration.ofMinutes(1));
+                        Duration.ofMinutes(1),
+                        Optional.empty());
         var self =
                 new Handshake(
                         new NodeId(id),

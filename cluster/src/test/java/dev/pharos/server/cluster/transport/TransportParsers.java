@@ -48,7 +48,7 @@ public final class TransportParsers {
         channel.writeInbound(Unpooled.wrappedBuffer(input));
         channel.finish();
         for (Object message : channel.inboundMessages()) {
-            if (message instanceof PeerFrame frame && frame.kind == PeerFrame.Kind.HELLO) {
+            if (message instanceof PeerFrame frame && frame.kind() == PeerFrame.Kind.HELLO) {
                 var _ = Handshake.FORMAT.read(frame.fields());
             }
         }

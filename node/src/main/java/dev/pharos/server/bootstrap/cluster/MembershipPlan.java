@@ -63,7 +63,7 @@ public record MembershipPlan(
                         ? new SeedListWatcher.Location.InFile(
                                 Path.of(settings.of(SettingKeys.CLUSTER_FILE)))
                         : new SeedListWatcher.Location.InKey(
-                                SettingKeys.MEMBER_LIST.name(), members);
+                                Phrase.of(SettingKeys.MEMBER_LIST.name()), members);
         var size = settings.of(SettingKeys.CLUSTER_SIZE);
         return new MembershipPlan(
                 new SeedListWatcher.Settings(

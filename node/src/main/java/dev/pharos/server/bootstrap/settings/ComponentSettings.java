@@ -80,7 +80,7 @@ public record ComponentSettings(Settings settings) {
     }
 
     public ReplicationSettings replication() {
-        return ReplicationSettings.of(
+        return new ReplicationSettings(
                 settings.of(SettingKeys.AWAY_GRACE),
                 settings.of(SettingKeys.INITIAL_STATE_TIMEOUT));
     }

@@ -3,6 +3,7 @@ package dev.pharos.server.bootstrap.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
@@ -46,7 +47,7 @@ final class MembershipPlanTest {
         assertThat(plan.lists().location())
                 .isEqualTo(
                         new SeedListWatcher.Location.InKey(
-                                "nacos.member.list", "10.0.0.1,10.0.0.2"));
+                                Phrase.of("nacos.member.list"), "10.0.0.1,10.0.0.2"));
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.InProcessNetworks;
 import dev.pharos.server.cluster.raft.RaftLog;
@@ -91,7 +92,9 @@ final class HistoryCatchUpTest {
                             settings,
                             new RaftLog.Dependencies(
                                     state,
-                                    Optional.of(new NodeSnapshotSource(state, files)),
+                                    Optional.of(
+                                            new NodeSnapshotSource(
+                                                    state, files, Subjects.STANDARD)),
                                     (path, diskSpace) ->
                                             new SegmentLogStorage(
                                                     path,
@@ -102,7 +105,8 @@ final class HistoryCatchUpTest {
                                             new ClusterAccess(
                                                     hub.network(id),
                                                     () -> new NoLeaderReason(noLeader, 60_000))),
-                                    meter));
+                                    meter,
+                                    Subjects.STANDARD));
             running.add(this);
         }
 

@@ -9,6 +9,7 @@ import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.cluster.raft.history.HistoryFiles;
@@ -95,11 +96,15 @@ final class HistoryCrashTest {
                             new RaftLog.Dependencies(
                                     state,
                                     Optional.of(
-                                            new Copied(new NodeSnapshotSource(state, files), data)),
+                                            new Copied(
+                                                    new NodeSnapshotSource(
+                                                            state, files, Subjects.STANDARD),
+                                                    data)),
                                     (log, diskSpace) ->
                                             new SegmentLogStorage(log, SEGMENTS, meter, diskSpace),
                                     Optional.empty(),
-                                    meter));
+                                    meter,
+                                    Subjects.STANDARD));
         }
 
         void apply(ConfigCommand command) throws Exception {

@@ -70,7 +70,8 @@ final class DurableNodeRun implements AutoCloseable {
                             settings,
                             new RaftLog.Dependencies(
                                     state,
-                                    Optional.of(new NodeSnapshotSource(state, past)),
+                                    Optional.of(
+                                            new NodeSnapshotSource(state, past, Subjects.STANDARD)),
                                     (files, diskSpace) ->
                                             new SegmentLogStorage(
                                                     files,
@@ -78,7 +79,8 @@ final class DurableNodeRun implements AutoCloseable {
                                                     LogMeter.fresh(),
                                                     diskSpace),
                                     Optional.empty(),
-                                    LogMeter.fresh()));
+                                    LogMeter.fresh(),
+                                    Subjects.STANDARD));
         } catch (IOException e) {
             folder.close();
             runtime.close();

@@ -13,6 +13,7 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
@@ -21,7 +22,6 @@ import dev.pharos.server.cluster.raft.rpc.RaftReplyContext;
 import dev.pharos.server.cluster.raft.rpc.RaftRpcClient;
 import dev.pharos.server.cluster.raft.rpc.RaftTransport;
 import dev.pharos.server.cluster.raft.rpc.SnapshotWatchdog;
-import dev.pharos.server.cluster.raft.snapshot.SnapshotFiles;
 import dev.pharos.server.cluster.raft.storage.Disk;
 import dev.pharos.server.cluster.raft.storage.LogException;
 import dev.pharos.server.cluster.raft.storage.VoteStorage;
@@ -256,12 +256,8 @@ public final class RaftMember implements AutoCloseable {
         Duration usual = settings.electionTimeout();
         long heartbeats = Math.max(HEARTBEATS, within.dividedBy(usual.dividedBy(HEARTBEATS)));
         long delayMillis = settings.electionDelayMax().toMillis();
-        node.getRaftOptions()
-                .setMaxElectionDelayMs(
-                        Math.toIntExact(
-                                Math.min(
-                                        delayMillis,
-                                        delayMillis * within.toMillis() / usual.toMillis())));
+        long delay = Math.min(delayMillis, delayMillis * within.toMillis() / usual.toMillis());
+        node.getRaftOptions().setMaxElectionDelayMs(Math.toIntExact(delay));
         node.getRaftOptions().setElectionHeartbeatFactor(Math.toIntExact(heartbeats));
         node.resetElectionTimeoutMs(Math.toIntExact(within.toMillis()));
     }
@@ -363,8 +359,8 @@ public final class RaftMember implements AutoCloseable {
      *
      * @throws IOException if there is no snapshot
      */
-    public SnapshotFiles newestSnapshot() throws IOException {
-        return SnapshotFiles.of(raftStorageFactory.newestSnapshot());
+    public SnapshotReader newestSnapshot() throws IOException {
+        return raftStorageFactory.newestSnapshot();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.pharos.server.cluster.raft.rpc;
 
 import com.alipay.sofa.jraft.ReplicatorGroup;
-import com.alipay.sofa.jraft.error.InvokeTimeoutException;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RpcOptions;
@@ -18,10 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,14 +45,6 @@ public final class RaftRpcClient implements RpcClient {
             this.transport = transport;
             this.watchdog = watchdog;
         }
-
-        VoteStorage votes() {
-            return votes;
-        }
-
-        RaftTransport transport() {
-            return transport;
-        }
     }
 
     /**
@@ -79,7 +67,7 @@ public final class RaftRpcClient implements RpcClient {
 
     @Override
     public boolean checkConnection(Endpoint endpoint) {
-        return options().transport().reaches(endpoint.getIp());
+        return options().transport.reaches(endpoint.getIp());
     }
 
     @Override
@@ -95,34 +83,18 @@ public final class RaftRpcClient implements RpcClient {
         replicators = replicatorGroup;
     }
 
+    /**
+     * Answers the ping that JRaft sends before it connects to a peer, which is JRaft's only
+     * synchronous call. The answer is based on the current connection status. No network call is
+     * made, because JRaft holds its locks while it waits for the answer.
+     */
     @Override
     public Object invokeSync(
             Endpoint endpoint, Object request, @Nullable InvokeContext context, long timeoutMillis)
-            throws InterruptedException, RemotingException {
-        if (request instanceof PingRequest) {
-            return ping(endpoint);
+            throws RemotingException {
+        if (!(request instanceof PingRequest)) {
+            throw new UnsupportedOperationException("only a ping may be sent synchronously");
         }
-        try {
-            options().votes().flush();
-            Duration timeout = Duration.ofMillis(timeoutMillis);
-            return options()
-                    .transport()
-                    .send(endpoint.getIp(), (Message) request, timeout)
-                    .toCompletableFuture()
-                    .get(timeoutMillis, TimeUnit.MILLISECONDS);
-        } catch (IOException | ExecutionException e) {
-            throw new RemotingException(e);
-        } catch (TimeoutException e) {
-            throw new InvokeTimeoutException(e);
-        }
-    }
-
-    /**
-     * Answers the ping that JRaft sends before it connects to a peer. The answer is based on the
-     * current connection status. No network call is made, because JRaft holds its locks while it
-     * waits for the answer.
-     */
-    private ErrorResponse ping(Endpoint endpoint) throws RemotingException {
         if (!checkConnection(endpoint)) {
             throw new RemotingException(endpoint.getIp() + " is unreachable");
         }
@@ -138,10 +110,10 @@ public final class RaftRpcClient implements RpcClient {
             long timeoutMillis)
             throws RemotingException {
         try {
-            options().votes().flush();
+            options().votes.flush();
             Duration timeout = Duration.ofMillis(timeoutMillis);
             CompletionStage<Message> sent =
-                    options().transport().send(endpoint.getIp(), (Message) request, timeout);
+                    options().transport.send(endpoint.getIp(), (Message) request, timeout);
             if (request instanceof InstallSnapshotRequest transfer) {
                 options().watchdog.watch(Objects.requireNonNull(replicators), transfer, sent);
             }
@@ -162,9 +134,6 @@ public final class RaftRpcClient implements RpcClient {
     }
 
     private MemberOptions options() {
-        if (options == null) {
-            throw new IllegalStateException("the Raft client has not been initialized");
-        }
-        return options;
+        return Objects.requireNonNull(options, "the Raft client has not been initialized");
     }
 }

@@ -1,6 +1,9 @@
 package dev.pharos.server.cluster.raft.snapshot;
 
+import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.log.BackupSource.Backup;
 import java.io.BufferedInputStream;
@@ -12,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UTFDataFormatException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -22,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -31,8 +36,13 @@ import java.util.regex.Pattern;
  * entry. Each snapshot file follows with its kind, name, length and content. The backup ends with
  * an end mark and the SHA-256 of all preceding bytes. The snapshot files also have their own
  * versions and checksums.
+ *
+ * @param names the names of the snapshot files in the folder
+ * @param snapshot the resource that is closed together with the backup
  */
-public final class BackupFile implements Backup {
+public record BackupFile(
+        Path folder, List<String> names, long index, long atMillis, Closeable snapshot)
+        implements Backup {
     private static final long MAGIC = 0x504841524f53424bL; // "PHAROSBK"
     private static final int VERSION = 1;
     private static final int END = 0;
@@ -41,12 +51,6 @@ public final class BackupFile implements Backup {
 
     /** The allowed names of files in a backup. No such name can point outside the target folder. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]{0,199}");
-
-    private final Path folder;
-    private final List<String> names;
-    private final long index;
-    private final long atMillis;
-    private final Closeable snapshot;
 
     /**
      * A summary of a backup.
@@ -59,26 +63,20 @@ public final class BackupFile implements Backup {
     public record Contents(long atMillis, long index, List<String> files, String digest) {}
 
     /**
-     * Creates a backup of this snapshot. Closing the backup also closes the snapshot.
-     *
-     * @param atMillis the current time
+     * Creates a backup of the snapshot that the reader has opened. Its files are not changed or
+     * deleted until the backup is closed.
      */
-    public BackupFile(SnapshotFiles snapshot, long atMillis) {
-        this(snapshot.folder(), snapshot.names(), snapshot.index(), atMillis, snapshot);
-    }
-
-    /**
-     * Creates a backup of the snapshot files in this folder.
-     *
-     * @param snapshot the resource that is closed together with the backup
-     */
-    public BackupFile(
-            Path folder, List<String> names, long index, long atMillis, Closeable snapshot) {
-        this.folder = folder;
-        this.names = List.copyOf(names);
-        this.index = index;
-        this.atMillis = atMillis;
-        this.snapshot = snapshot;
+    public static BackupFile of(SnapshotReader reader, long atMillis) throws IOException {
+        SnapshotMeta meta = reader.load();
+        if (meta == null) {
+            reader.close();
+            throw new PhrasedException(
+                    new Phrase("the snapshot in {folder} cannot be read")
+                            .with("folder", reader.getPath()));
+        }
+        List<String> names = reader.listFiles().stream().sorted().toList();
+        return new BackupFile(
+                Path.of(reader.getPath()), names, meta.getLastIncludedIndex(), atMillis, reader);
     }
 
     /**
@@ -89,26 +87,23 @@ public final class BackupFile implements Backup {
     public void writeTo(OutputStream to) throws IOException {
         Path state = folder.resolve(StateSnapshotFile.NAME);
         if (new StateSnapshotFile(state).hasLinkPasswords()) {
-            writeCopy(StateSnapshotFile::copyWithoutLinkPasswords, to);
+            writeCopy(Subjects::isLinkPassword, to);
         } else {
             write(state, to);
         }
     }
 
+    /** Omits users, permissions, the token signing key, the audit trail, webhooks and links. */
     @Override
     public void writeWithoutAccountsTo(OutputStream to) throws IOException {
-        writeCopy(StateSnapshotFile::copyWithoutAccounts, to);
+        writeCopy(Subjects.STANDARD::isSecret, to);
     }
 
-    /** Copies the state file of a snapshot, and leaves out some of its parts. */
-    private interface PartialCopy {
-        void write(StateSnapshotFile from, Path to) throws IOException;
-    }
-
-    private void writeCopy(PartialCopy partial, OutputStream to) throws IOException {
+    private void writeCopy(Predicate<ByteBuffer> isLeftOut, OutputStream to) throws IOException {
         Path copy = Files.createTempFile("pharos-backup", "");
         try {
-            partial.write(new StateSnapshotFile(folder.resolve(StateSnapshotFile.NAME)), copy);
+            new StateSnapshotFile(folder.resolve(StateSnapshotFile.NAME))
+                    .copyWithout(isLeftOut, copy);
             write(copy, to);
         } finally {
             Files.delete(copy);
@@ -222,17 +217,14 @@ public final class BackupFile implements Backup {
 
         private void copy(long length, Path file) throws IOException {
             byte[] piece = new byte[BUFFER_BYTES];
+            Phrase cutOff =
+                    damaged(
+                            new Phrase("the backup ends in the middle of the file {name}")
+                                    .with("name", file.getFileName()));
             try (OutputStream out = Files.newOutputStream(file)) {
                 for (long left = length; left > 0; ) {
                     int count = in.read(piece, 0, (int) Math.min(left, piece.length));
-                    if (count <= 0) {
-                        throw new PhrasedException(
-                                damaged(
-                                        new Phrase(
-                                                        "the backup ends in the middle of the file"
-                                                                + " {name}")
-                                                .with("name", file.getFileName())));
-                    }
+                    expect(count > 0, cutOff);
                     out.write(piece, 0, count);
                     left -= count;
                 }

@@ -1,10 +1,10 @@
 package dev.pharos.server.cluster.raft.snapshot;
 
-import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.link.LinkState;
+import dev.pharos.core.link.LinkView;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.review.ReviewState;
 import dev.pharos.core.review.Safeguard;
@@ -18,10 +18,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Saves and restores this node's durable state as a snapshot. The snapshot has one file for the
@@ -30,11 +32,6 @@ import java.util.function.Consumer;
 public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subjects subjects)
         implements SnapshotSource {
     private static final String FILE = StateSnapshotFile.NAME;
-
-    /** Creates an instance that uses the standard codecs ({@link Subjects#STANDARD}). */
-    public NodeSnapshotSource(Snapshottable state, HistoryFiles history) {
-        this(state, history, Subjects.STANDARD);
-    }
 
     @Override
     public CompletionStage<FrozenState> take() {
@@ -113,36 +110,25 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subj
      * missing or damaged.
      */
     public static List<HistoryRow> unreadable(Path folder) throws IOException {
-        List<HistoryRow> rows = new ArrayList<>();
-        each(folder, part -> rows.addAll(part.configs().history()));
-        return HistoryFiles.unreadable(folder, rows);
+        return HistoryFiles.unreadable(folder, find(folder, part -> part.configs().history()));
     }
 
     /** Reads from a snapshot which namespaces are protected or have a syntax check. */
     public static List<Safeguard> safeguards(Path folder) throws IOException {
-        List<Safeguard> found = new ArrayList<>();
-        each(folder, part -> found.addAll(part.of(ReviewState.SUBJECT).safeguards()));
-        return found;
+        return find(folder, part -> part.of(ReviewState.SUBJECT).safeguards());
     }
 
     /** Returns whether the snapshot in a folder contains API tokens. */
     public static boolean hasApiTokens(Path folder) throws IOException {
-        List<ApiToken> found = new ArrayList<>();
-        each(folder, part -> found.addAll(part.access().tokens().values()));
-        return !found.isEmpty();
+        return !find(folder, part -> part.access().tokens().values()).isEmpty();
     }
 
     /** Returns the links of the snapshot in a folder that log in to their other side. */
     public static List<Link> linksWithLogin(Path folder) throws IOException {
-        List<Link> found = new ArrayList<>();
-        each(
-                folder,
-                part ->
-                        part.of(LinkState.SUBJECT)
-                                .entries()
-                                .values()
-                                .forEach(one -> found.add(one.link())));
-        return found.stream().filter(one -> !one.connection().user().isEmpty()).toList();
+        return find(folder, part -> part.of(LinkState.SUBJECT).entries().values()).stream()
+                .map(LinkView.Entry::link)
+                .filter(one -> !one.connection().user().isEmpty())
+                .toList();
     }
 
     private static void each(Path folder, Consumer<StateSnapshot> part) throws IOException {
@@ -154,6 +140,13 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subj
                             one.add(bytes);
                             part.accept(one.snapshot());
                         });
+    }
+
+    private static <T> List<T> find(Path folder, Function<StateSnapshot, Collection<T>> items)
+            throws IOException {
+        List<T> found = new ArrayList<>();
+        each(folder, part -> found.addAll(items.apply(part)));
+        return found;
     }
 
     @Override

@@ -6,7 +6,6 @@ import dev.pharos.server.cluster.codec.StateSnapshotCodec;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,28 +13,21 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The snapshot file that contains the in-memory part of the durable state. */
-public final class StateSnapshotFile {
+public record StateSnapshotFile(Path file, Subjects subjects) {
     /** The name of the file in a snapshot's folder. */
     public static final String NAME = "state";
 
     static final ChecksummedFile.Kind KIND =
-            new ChecksummedFile.Kind(new Phrase("snapshot"), 0x504841524f53494dL, 1); // "PHAROSIM"
-
-    private final ChecksummedFile file;
-    private final Subjects subjects;
+            new ChecksummedFile.Kind(new Phrase("snapshot"), 0x504841524f53494dL, 1);
 
     public StateSnapshotFile(Path file) {
         this(file, Subjects.STANDARD);
     }
 
-    public StateSnapshotFile(Path file, Subjects subjects) {
-        this.file = new ChecksummedFile(file, KIND);
-        this.subjects = subjects;
-    }
-
     /** Overwrites the file. The caller must sync it to disk. */
     public void write(StateSnapshot snapshot) throws IOException {
-        file.write(parts -> StateSnapshotCodec.write(snapshot, subjects, parts));
+        new ChecksummedFile(file, KIND)
+                .write(parts -> StateSnapshotCodec.write(snapshot, subjects, parts));
     }
 
     /**
@@ -55,20 +47,7 @@ public final class StateSnapshotFile {
      * Reads the snapshot and passes each part to {@code each}, without keeping the parts in memory.
      */
     public void read(Consumer<ByteBuffer> each) throws IOException {
-        file.read(each);
-    }
-
-    /**
-     * Writes a copy without secrets. It omits users, permissions, the token signing key, the audit
-     * trail, webhooks and links.
-     */
-    void copyWithoutAccounts(Path to) throws IOException {
-        new ChecksummedFile(to, KIND).write(parts -> writeWithout(subjects::isSecret, parts));
-    }
-
-    /** Writes a copy without the passwords of links. */
-    void copyWithoutLinkPasswords(Path to) throws IOException {
-        new ChecksummedFile(to, KIND).write(parts -> writeWithout(Subjects::isLinkPassword, parts));
+        new ChecksummedFile(file, KIND).read(each);
     }
 
     boolean hasLinkPasswords() throws IOException {
@@ -82,22 +61,19 @@ public final class StateSnapshotFile {
      * kept. The caller must sync the copy to disk.
      */
     public void copyWithoutUsers(Path to) throws IOException {
-        new ChecksummedFile(to, KIND)
-                .write(parts -> writeWithout(Subjects::isUserOrPermission, parts));
+        copyWithout(Subjects::isUserOrPermission, to);
     }
 
-    private void writeWithout(Predicate<ByteBuffer> isLeftOut, Consumer<byte[]> to) {
-        try {
-            read(
-                    part -> {
-                        if (!isLeftOut.test(part)) {
-                            byte[] bytes = new byte[part.remaining()];
-                            part.get(bytes);
-                            to.accept(bytes);
-                        }
-                    });
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** Writes a copy without the parts that match. The caller must sync the copy to disk. */
+    void copyWithout(Predicate<ByteBuffer> isLeftOut, Path to) throws IOException {
+        new ChecksummedFile(to, KIND)
+                .write(
+                        parts ->
+                                read(
+                                        part -> {
+                                            if (!isLeftOut.test(part)) {
+                                                parts.accept(part.array());
+                                            }
+                                        }));
     }
 }

@@ -5,17 +5,10 @@ package dev.pharos.server.cluster.raft.storage;
  * should be refused between the two calls. The methods must not block.
  */
 public interface DiskSpaceListener {
-    DiskSpaceListener NONE =
-            new DiskSpaceListener() {
-                @Override
-                public void diskFull(LogException.Full full) {}
-
-                @Override
-                public void spaceAvailable() {}
-            };
+    DiskSpaceListener NONE = _ -> {};
 
     void diskFull(LogException.Full full);
 
     /** Called when the disk has space again, once for each call of {@link #diskFull}. */
-    void spaceAvailable();
+    default void spaceAvailable() {}
 }

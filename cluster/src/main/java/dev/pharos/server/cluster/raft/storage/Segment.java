@@ -52,27 +52,25 @@ final class Segment implements Closeable {
      */
     static Segment create(Disk disk, SegmentName name) throws IOException {
         disk.replace(name.file(), name.header());
-        return open(disk, new SegmentScanner.Part(name, Optional.empty(), (_, _) -> {}));
+        return open(disk, name, Optional.empty(), (_, _) -> {});
     }
 
-    static Segment open(Disk disk, SegmentScanner.Part part) throws IOException {
-        SegmentName name = part.name();
+    static Segment open(
+            Disk disk,
+            SegmentName name,
+            Optional<SegmentName> next,
+            SegmentLog.RecordVisitor visitor)
+            throws IOException {
+
         Path path = disk.folder().resolve(name.file());
         Disk.OpenFile openFile = disk.open(name.file());
         try {
-            return new Segment(name, path, openFile, SegmentScanner.of(openFile, part, path));
+            return new Segment(
+                    name, path, openFile, SegmentScanner.of(openFile, path, name, next, visitor));
         } catch (IOException e) {
             openFile.close();
             throw e;
         }
-    }
-
-    /**
-     * Returns whether this is a temporary file. Such a file is left behind if the process ends
-     * while it is creating a file.
-     */
-    static boolean isTemporary(String file) {
-        return file.endsWith(Disk.TEMPORARY);
     }
 
     SegmentName name() {

@@ -98,7 +98,7 @@ public final class SegmentLog implements Closeable {
         Optional<SegmentName> next = Optional.empty();
         for (SegmentName name : names.reversed()) {
             if (name.era() == era) {
-                segments.addFirst(Segment.open(disk, new SegmentScanner.Part(name, next, visitor)));
+                segments.addFirst(Segment.open(disk, name, next, visitor));
                 next = Optional.of(name);
             }
         }
@@ -117,7 +117,7 @@ public final class SegmentLog implements Closeable {
         }
         truncateTails();
         for (String file : files) {
-            if (Segment.isTemporary(file)
+            if (file.endsWith(Disk.TEMPORARY)
                     || SegmentName.parse(file).filter(name -> name.era() < era).isPresent()) {
                 disk.delete(file);
             }

@@ -78,11 +78,7 @@ public final class SegmentLogStorage implements LogStorage {
                 meter.writes());
     }
 
-    public SegmentLogStorage(Opening opening, DiskSpaceListener diskSpace) {
-        this(opening, diskSpace, new WriteTimer());
-    }
-
-    private SegmentLogStorage(Opening opening, DiskSpaceListener diskSpace, WriteTimer writes) {
+    public SegmentLogStorage(Opening opening, DiskSpaceListener diskSpace, WriteTimer writes) {
         this.writes = writes;
         this.opening = opening;
         this.diskSpace = diskSpace;

@@ -32,14 +32,6 @@ final class SegmentScanner {
     private int[] offsets = {SegmentName.HEADER_BYTES};
     private int count;
 
-    /**
-     * A segment file to read.
-     *
-     * @param next the following segment file. If both files have a record with the same index, the
-     *     record in the following file is the valid one.
-     */
-    record Part(SegmentName name, Optional<SegmentName> next, SegmentLog.RecordVisitor visitor) {}
-
     private SegmentScanner(
             Disk.OpenFile openFile, SegmentName name, SegmentLog.RecordVisitor visitor)
             throws IOException {
@@ -52,14 +44,20 @@ final class SegmentScanner {
     /**
      * Reads all records of a segment.
      *
-     * @param part the segment, the following segment, and the visitor for the records
+     * @param next the following segment file. If both files have a record with the same index, the
+     *     record in the following file is the valid one.
      * @throws LogException.Damaged if the header does not match the file name, or a record is
      *     missing
      */
-    static SegmentScanner of(Disk.OpenFile openFile, Part part, Path path) throws IOException {
-        SegmentName name = part.name();
-        Optional<SegmentName> next = part.next();
-        SegmentScanner scan = new SegmentScanner(openFile, name, part.visitor());
+    static SegmentScanner of(
+            Disk.OpenFile openFile,
+            Path path,
+            SegmentName name,
+            Optional<SegmentName> next,
+            SegmentLog.RecordVisitor visitor)
+            throws IOException {
+
+        SegmentScanner scan = new SegmentScanner(openFile, name, visitor);
         if (!scan.bytesAt(0, SegmentName.HEADER_BYTES).equals(name.header())) {
             throw new LogException.Damaged(
                     path,

@@ -11,6 +11,7 @@ import dev.pharos.core.config.ConfigCommand.CreateNamespace;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.naming.NamingState;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ final class StateSnapshotFileTest {
         new StateSnapshotFile(file)
                 .write(new StateSnapshot(rest.configs(), rest.services(), accounts.view()));
         Path copy = folder.resolve("copy");
-        new StateSnapshotFile(file).copyWithoutAccounts(copy);
+        new StateSnapshotFile(file).copyWithout(Subjects.STANDARD::isSecret, copy);
         assertThat(new StateSnapshotFile(copy).read()).isEqualTo(rest);
     }
 

@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
+import dev.pharos.server.metrics.WriteTimer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -140,7 +141,8 @@ final class SegmentLogStorageTest {
                     public void spaceAvailable() {
                         heard.add("back");
                     }
-                });
+                },
+                new WriteTimer());
     }
 
     private CompletableFuture<Integer> append(long... indexes) {

@@ -1,0 +1,308 @@
+package dev.pharos.server.cluster.membership;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cluster.membership.ClusterStateFile.Stage;
+import dev.pharos.server.cluster.report.ClusterFindings;
+import dev.pharos.server.cluster.report.ClusterObservation;
+import dev.pharos.server.cluster.report.NodeReport;
+import dev.pharos.server.cluster.report.SeedStatus;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
+import dev.pharos.server.spi.cluster.RaftRole;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What this node knows about the cluster at one moment. It explains why there is no leader: which
+ * nodes are missing, and for how long and why they have been unreachable.
+ *
+ * @param lastReports the latest report of each node, including expired reports
+ * @param nowMillis the current time, on the same clock as the times in {@code observation}
+ */
+public record MembershipStatus(
+        ClusterObservation observation,
+        Map<NodeId, NodeReport> lastReports,
+        ClusterFormation formation,
+        ClusterStateFile.Content content,
+        int portOffset,
+        long nowMillis) {
+    /**
+     * How long a write waits for a leader when all members are reachable, for example after a
+     * leader transfer. In that case even a slow election will succeed.
+     */
+    static final long HANDOVER_MILLIS = 2_000;
+
+    /**
+     * How long a write waits while this node is being added to the cluster and copies all data. The
+     * time is shorter than the 3 s timeout of clients.
+     */
+    static final long ADDING_MILLIS = 2_500;
+
+    private static final Phrase PLACE = ClusterFindings.CLUSTER;
+    private static final Phrase SEEN_BY = new Phrase("as node {node} sees it, {cause}");
+    private static final Phrase COUNT =
+            new Phrase("{here} of {all} members are reachable, and a majority needs {needed}");
+    private static final Phrase DETAILED = new Phrase("{text}: {details}");
+    private static final Phrase ELECTION = new Phrase("an election is in progress");
+
+    /**
+     * The reason why there is no leader.
+     *
+     * @param finding the reason, as a warning for the operator
+     * @param holdMillis how long a write should wait for a leader
+     */
+    record Explanation(Finding finding, long holdMillis) {
+        /**
+         * Returns why there is no leader, prefixed with the address of the answering node. Without
+         * the address, a caller behind a proxy would not know which node has answered.
+         */
+        Phrase causeAt(NodeAddress node) {
+            // The error already says that a write was refused, so the first line would only repeat
+            // that.
+            Phrase details = finding.problem().details();
+            return SEEN_BY.with("node", node)
+                    .with("cause", details.isEmpty() ? finding.causeText() : details);
+        }
+
+        /**
+         * Returns the first line of the remedy. The steps of a disaster recovery are not for
+         * clients.
+         */
+        Phrase advice() {
+            return finding.fix().headline();
+        }
+    }
+
+    NoLeaderReason noLeader() {
+        Explanation reason = explainNoLeader();
+        Phrase cause = reason.causeAt(observation.ownAddress());
+        return new NoLeaderReason(new Fault.NoLeader(cause, reason.advice()), reason.holdMillis());
+    }
+
+    Explanation explainNoLeader() {
+        boolean isNone = content.stage() == Stage.NONE;
+        boolean isVoter = observation.own().voters().contains(observation.self().id());
+        return switch (formation) {
+            case ClusterFormation.Refuse no -> new Explanation(no.finding(), 0);
+            case ClusterFormation.Waiting waiting when isNone ->
+                    new Explanation(waiting.finding(), waiting.isBrief() ? ADDING_MILLIS : 0);
+            case ClusterFormation.AwaitStability awaitStability when isNone ->
+                    new Explanation(awaitStability.finding(), 0);
+            case ClusterFormation.Found _ when isNone ->
+                    soon(ADDING_MILLIS, new Phrase("this node is founding the cluster"));
+            case ClusterFormation.Join join when isNone ->
+                    soon(
+                            ADDING_MILLIS,
+                            new Phrase("this node is joining the cluster {id}")
+                                    .with("id", join.cluster()));
+            case ClusterFormation.Waiting _,
+                    ClusterFormation.AwaitStability _,
+                    ClusterFormation.Found _,
+                    ClusterFormation.Join _ ->
+                    isVoter ? ofMember() : ofNonVoter();
+        };
+    }
+
+    private static Explanation soon(long holdMillis, Phrase step) {
+        return new Explanation(
+                FindingKind.LEADER_EXPECTED.at(PLACE).with("step", step), holdMillis);
+    }
+
+    /**
+     * Explains why there is no leader, for a node that is not a voter. A voter that is starting
+     * also gets this explanation, because it does not know the voters until it has opened its Raft
+     * log.
+     */
+    private Explanation ofNonVoter() {
+        boolean isStarting =
+                content.stage() == Stage.MEMBER && observation.own().voters().isEmpty();
+        return isStarting
+                ? soon(untilAdded(), new Phrase("this node is starting"))
+                : new Explanation(notAdded(), untilAdded());
+    }
+
+    private Finding notAdded() {
+        String cluster = content.cluster().orElse("");
+        List<SeedStatus> members =
+                observation.seeds().stream().filter(SeedStatus::isVoter).toList();
+        boolean isLed =
+                members.stream()
+                        .flatMap(seed -> seed.report().flatMap(NodeReport::status).stream())
+                        .anyMatch(now -> now.leader().isPresent() || now.role() == RaftRole.LEADER);
+        return members.isEmpty() || isLed
+                ? FindingKind.NOT_ADDED
+                        .at(PLACE)
+                        .with("cluster", detailed(Phrase.of(cluster), leaders()))
+                        .with("address", observation.ownAddress())
+                : FindingKind.NOBODY_ADDS
+                        .at(PLACE)
+                        .with("cluster", cluster)
+                        .with("member", members.getFirst().seed().address());
+    }
+
+    private Explanation ofMember() {
+        List<NodeId> voters = observation.own().voters();
+        List<NodeId> missing =
+                voters.stream().filter(voter -> !observation.reaches(voter)).toList();
+        int here = voters.size() - missing.size();
+        int needed = voters.size() / 2 + 1;
+        Phrase count = COUNT.with("here", here).with("all", voters.size()).with("needed", needed);
+        if (here < needed) {
+            long away = missing.stream().filter(node -> !isEmptied(node)).count();
+            return new Explanation(
+                    here + away < needed
+                            ? FindingKind.MAJORITY_WIPED
+                                    .at(PLACE)
+                                    .with("missing", describe(missing))
+                                    .with("count", count)
+                            : noMajority(missing, count),
+                    0);
+        }
+        List<NodeId> unreachedLeaders = leaders();
+        if (!unreachedLeaders.isEmpty()) {
+            return new Explanation(
+                    FindingKind.LEADER_UNREACHED
+                            .at(PLACE)
+                            .with("leader", describe(unreachedLeaders))
+                            .with("count", count),
+                    NoLeaderReason.ELECTION_MILLIS);
+        }
+        List<NodeAddress> starting =
+                observation.seeds().stream()
+                        .filter(seed -> seed.reached() && voters.stream().anyMatch(seed::isOf))
+                        .filter(seed -> seed.report().flatMap(NodeReport::status).isEmpty())
+                        .map(seed -> seed.seed().address())
+                        .toList();
+        Phrase step =
+                here - starting.size() < needed
+                        ? new Phrase("{nodes} is starting").with("nodes", Phrase.list(starting))
+                        : ELECTION;
+        return soon(
+                missing.isEmpty() && starting.isEmpty()
+                        ? HANDOVER_MILLIS
+                        : NoLeaderReason.ELECTION_MILLIS,
+                Phrase.clauses(List.of(detailed(step, missing), count)));
+    }
+
+    private Finding noMajority(List<NodeId> missing, Phrase count) {
+        Phrase names = describe(missing);
+        NodeReport own = observation.own();
+        return new ClusterFindings(observation)
+                .specialRemedies(
+                        missing.stream().flatMap(node -> findStatus(node).stream()).toList())
+                .map(
+                        remedies ->
+                                FindingKind.MAJORITY_BLOCKED
+                                        .at(PLACE)
+                                        .with("missing", names)
+                                        .with("count", count)
+                                        .with("remedies", remedies))
+                .orElseGet(
+                        () ->
+                                FindingKind.NO_MAJORITY
+                                        .at(PLACE)
+                                        .with("down", missing.size())
+                                        .with("all", own.voters().size())
+                                        .with("data", dataInLog(own))
+                                        .with("missing", names)
+                                        .with("count", count));
+    }
+
+    /** Names the data that needs a quorum. Configurations in a database need none. */
+    private static Phrase dataInLog(NodeReport own) {
+        return own.details().filter(details -> !details.store().mark().isFolder()).isPresent()
+                ? new Phrase("namespaces, persistent instances, settings of services and accounts")
+                : new Phrase(
+                        "configurations, namespaces, persistent instances, settings of services"
+                                + " and accounts");
+    }
+
+    /**
+     * Returns how many milliseconds a write should wait for this node to be added to the cluster.
+     *
+     * <p>Only a leader can add a node, so the result is 0 if no leader is reachable. If this node
+     * is missing from the node lists of all members, it may never be added, so the wait is short.
+     */
+    private long untilAdded() {
+        List<NodeReport> members =
+                observation.seeds().stream()
+                        .filter(SeedStatus::reached)
+                        .filter(seed -> seed.cluster().equals(content.cluster()))
+                        .flatMap(seed -> seed.report().stream())
+                        .toList();
+        boolean isLed =
+                members.stream()
+                        .flatMap(report -> report.status().stream())
+                        .anyMatch(status -> status.role() == RaftRole.LEADER);
+        NodeAddress own = observation.ownAddress();
+        boolean isListed = members.stream().anyMatch(one -> one.seeds().find(own).isPresent());
+        if (!isLed) {
+            return 0;
+        }
+        return isListed ? ADDING_MILLIS : NoLeaderReason.ELECTION_MILLIS;
+    }
+
+    /**
+     * Returns the leaders that this node cannot reach, although other nodes report following them.
+     */
+    private List<NodeId> leaders() {
+        return observation.seeds().stream()
+                .flatMap(seed -> seed.report().stream())
+                .flatMap(report -> report.status().stream())
+                .filter(status -> status.role() != RaftRole.LEADER)
+                .map(RaftStatus::leader)
+                .flatMap(Optional::stream)
+                .distinct()
+                .filter(leader -> !observation.reaches(leader))
+                .toList();
+    }
+
+    /** Appends a description of each of the nodes to the text. */
+    private Phrase detailed(Phrase text, List<NodeId> nodes) {
+        return nodes.isEmpty()
+                ? text
+                : DETAILED.with("text", text).with("details", describe(nodes));
+    }
+
+    private Phrase describe(List<NodeId> nodes) {
+        return Phrase.list(nodes.stream().map(node -> describe(node)).toList());
+    }
+
+    /**
+     * Returns whether another node now runs at the member's address, which happens when a member
+     * restarts with an empty data folder.
+     */
+    private boolean isEmptied(NodeId node) {
+        return findStatus(node).filter(s -> s.reached() && !s.isOf(node)).isPresent();
+    }
+
+    private Optional<SeedStatus> findStatus(NodeId node) {
+        NodeAddress known = content.known().get(node);
+        return observation
+                .findNode(node)
+                .or(() -> Optional.ofNullable(known).flatMap(observation::findAt));
+    }
+
+    private Phrase describe(NodeId node) {
+        Optional<SeedStatus> found = findStatus(node);
+        if (found.isEmpty()) {
+            NodeAddress known = content.known().get(node);
+            Phrase unknown = new Phrase("a member at an unknown address");
+            return new Phrase("{node} is unreachable")
+                    .with("node", known != null ? known : unknown);
+        }
+        SeedStatus seed = found.get();
+        return isEmptied(node)
+                ? new Phrase("{node} has restarted with an empty data folder")
+                        .with("node", seed.seed())
+                : new Phrase("{node} has been unreachable for {time} s ({reason})")
+                        .with("node", seed.seed())
+                        .with("time", (nowMillis - seed.sinceMillis()) / 1000)
+                        .with("reason", seed.problem().phrase());
+    }
+}
