@@ -97,8 +97,12 @@ public final class ReloadGuard {
             int removalsMax = Math.max(REMOVALS_MAX, hasGoneBack ? served.views().size() / 2 : 0);
             if (replaced.removed() > removalsMax) {
                 throw hold(
-                        FindingKind.REMOVALS_HELD.at(PLACE).with("removed", replaced.removed()),
-                        served,
+                        FindingKind.REMOVALS_HELD
+                                .at(PLACE)
+                                .with("removed", replaced.removed())
+                                .with("count", served.views().size())
+                                .with("revision", served.counters().revision())
+                                .with("options", commandOptions()),
                         new Phrase(
                                         "{removed} configurations have disappeared from its tables"
                                                 + " at once")
@@ -119,8 +123,11 @@ public final class ReloadGuard {
      */
     public ReloadRefusedException holdReplaced(ConfigState.Snapshot served) {
         return hold(
-                FindingKind.DATABASE_REPLACED.at(PLACE),
-                served,
+                FindingKind.DATABASE_REPLACED
+                        .at(PLACE)
+                        .with("count", served.views().size())
+                        .with("revision", served.counters().revision())
+                        .with("options", commandOptions()),
                 new Phrase(
                         "its table pharos_state shows that it was recreated or is a different"
                                 + " database"));
@@ -138,12 +145,11 @@ public final class ReloadGuard {
         }
     }
 
-    private ReloadRefusedException hold(
-            Findings.Finding problem, ConfigState.Snapshot served, Phrase cause) {
-        Findings.Finding finding =
-                problem.with("count", served.views().size())
-                        .with("revision", served.counters().revision())
-                        .with("options", copy.map(LocalCopy::commandOptions).orElse(""));
+    private String commandOptions() {
+        return copy.map(LocalCopy::commandOptions).orElse("");
+    }
+
+    private ReloadRefusedException hold(Findings.Finding finding, Phrase cause) {
         isHolding = true;
         findings.withdraw(
                 finding.kind() == FindingKind.DATABASE_REPLACED
