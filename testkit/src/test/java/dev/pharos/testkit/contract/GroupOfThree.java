@@ -10,6 +10,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.NamingOutcome;
+import dev.pharos.server.cluster.membership.MembershipChange;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.member.ClusterAccess;
@@ -92,7 +93,7 @@ public final class GroupOfThree implements CommandLog {
     private static boolean isAdded(Node founder, NodeId other) {
         return founder.log
                 .group()
-                .add(other)
+                .change(new MembershipChange.Add(other))
                 .handle((_, failure) -> failure == null)
                 .toCompletableFuture()
                 .join();

@@ -10,7 +10,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,15 +112,6 @@ public final class ByteReader {
         } catch (IllegalArgumentException _) {
             throw broken("an unknown " + constants.getSimpleName() + " named " + name);
         }
-    }
-
-    /** Like {@link #constant}, but returns {@code unknown} for a name from a newer release. */
-    public <E extends Enum<E>> E constantOr(E unknown) {
-        String name = word();
-        return Stream.of(unknown.getDeclaringClass().getEnumConstants())
-                .filter(one -> one.name().equals(name))
-                .findFirst()
-                .orElse(unknown);
     }
 
     public <T> T read(Format<T> format) {

@@ -93,7 +93,7 @@ public record ChecksummedFile(Path file, Kind kind) {
     }
 
     /**
-     * Reads the file, part by part. Each buffer wraps a whole array of its own.
+     * Reads the file, part by part.
      *
      * @throws IOException if the file is invalid. Its one-line message names the file, the position
      *     and the problem.

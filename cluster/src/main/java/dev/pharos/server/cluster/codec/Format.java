@@ -88,4 +88,16 @@ public interface Format<T> {
     static <E extends Enum<E>> Format<E> constant(Class<E> type) {
         return of((out, value) -> out.text(value.name()), in -> in.constant(type));
     }
+
+    /** Like {@link #constant}, but reads a name from a newer release as {@code unknown}. */
+    static <E extends Enum<E>> Format<E> constantOr(E unknown) {
+        List<E> all = List.of(unknown.getDeclaringClass().getEnumConstants());
+        return TEXT.convert(
+                name ->
+                        all.stream()
+                                .filter(one -> one.name().equals(name))
+                                .findAny()
+                                .orElse(unknown),
+                Enum::name);
+    }
 }

@@ -23,11 +23,24 @@ import java.util.stream.Stream;
  * nodes join it.
  */
 sealed interface ClusterFormation {
+    /** A step in which the node neither founds nor joins a cluster. The finding says why. */
+    sealed interface Blocked extends ClusterFormation {
+        Finding finding();
+
+        default String cause() {
+            return finding().cause();
+        }
+
+        default String remedy() {
+            return finding().remedy();
+        }
+    }
+
     /**
      * The node waits for other nodes. {@code isBrief} means that the wait will end soon without an
      * operator's help.
      */
-    record Waiting(Finding finding, boolean isBrief) implements ClusterFormation {
+    record Waiting(Finding finding, boolean isBrief) implements Blocked {
         Waiting(Finding finding) {
             this(finding, false);
         }
@@ -42,14 +55,6 @@ sealed interface ClusterFormation {
                     FindingKind.LEADER_EXPECTED.at(ClusterFindings.CLUSTER).with("step", step),
                     true);
         }
-
-        String cause() {
-            return finding.cause();
-        }
-
-        String remedy() {
-            return finding.remedy();
-        }
     }
 
     /** The node founds a new cluster. */
@@ -61,7 +66,7 @@ sealed interface ClusterFormation {
      *
      * @param nodes the ids of the nodes, in ascending order
      */
-    record AwaitStability(SeedNodes seeds, List<NodeId> nodes) implements ClusterFormation {
+    record AwaitStability(SeedNodes seeds, List<NodeId> nodes) implements Blocked {
         public AwaitStability {
             nodes = nodes.stream().sorted().toList();
         }
@@ -70,16 +75,13 @@ sealed interface ClusterFormation {
             return nodes.getFirst();
         }
 
-        Finding finding() {
+        @Override
+        public Finding finding() {
             return FindingKind.NAME_SETTLES
                     .at(ClusterFindings.CLUSTER)
                     .with("addresses", seeds)
                     .with("founder", founder())
                     .with("seconds", FormationDelay.STANDARD.toSeconds());
-        }
-
-        String cause() {
-            return finding().cause();
         }
     }
 
@@ -89,15 +91,7 @@ sealed interface ClusterFormation {
     /**
      * The node refuses to take part in the cluster, because of a problem that waiting cannot fix.
      */
-    record Refuse(Finding finding) implements ClusterFormation {
-        String cause() {
-            return finding.cause();
-        }
-
-        String remedy() {
-            return finding.remedy();
-        }
-    }
+    record Refuse(Finding finding) implements Blocked {}
 
     static ClusterFormation decide(ClusterObservation observation) {
         Optional<Refuse> refusal = refusal(observation);

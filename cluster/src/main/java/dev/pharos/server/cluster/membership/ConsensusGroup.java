@@ -36,23 +36,15 @@ public interface ConsensusGroup {
     List<NodeId> members();
 
     /**
-     * Adds a node as a learner, and makes it a voter once it has caught up. Does nothing if the
-     * node is already a member.
+     * Adds, removes or replaces a member. A new node is first a learner. Once it has caught up, a
+     * single change makes it a voter, and removes the member that it replaces. Adding a member and
+     * removing a stranger do nothing.
      *
      * <p>Only one membership change can run at a time. The call fails if this node is not the
      * leader, has no majority, or starts another change before this change ends. A failed call can
      * be retried.
      */
-    CompletionStage<Void> add(NodeId node);
-
-    /**
-     * Replaces the member {@code old} with {@code node}. The new node is first added as a learner.
-     * Once it has caught up, a single change makes it a voter and removes the old member.
-     */
-    CompletionStage<Void> replace(NodeId old, NodeId node);
-
-    /** Removes a member or a learner. It can fail for the same reasons as {@link #add}. */
-    CompletionStage<Void> remove(NodeId node);
+    CompletionStage<Void> change(MembershipChange change);
 
     /** Returns the Raft status of this node, or empty before the group is started. */
     Optional<RaftStatus> status();

@@ -6,7 +6,10 @@ import dev.pharos.core.model.NodeId;
  * The next change that the leader makes to the Raft group, so that its members match the node
  * lists.
  */
-sealed interface MembershipChange {
+public sealed interface MembershipChange {
+
+    /** Returns the node that is added or removed. */
+    NodeId node();
 
     /** Adds a node, which catches up before it gets a vote. */
     record Add(NodeId node) implements MembershipChange {}

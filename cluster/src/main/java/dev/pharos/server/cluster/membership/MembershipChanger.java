@@ -4,7 +4,6 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.seed.SeedList;
 import dev.pharos.server.spi.NodeRuntime;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +53,7 @@ final class MembershipChanger {
         isChanging = true;
         changeNotBeforeMillis = runtime.steadyMillis() + timing.roundInterval().toMillis();
         var _ =
-                make(group, next.get())
+                group.change(next.get())
                         .whenComplete(
                                 (_, _) -> {
                                     isChanging = false;
@@ -78,13 +77,5 @@ final class MembershipChanger {
         }
 
         return now - unlistedMillis >= timing.removalDelay(seedList).toMillis();
-    }
-
-    private static CompletionStage<Void> make(ConsensusGroup group, MembershipChange change) {
-        return switch (change) {
-            case MembershipChange.Add add -> group.add(add.node());
-            case MembershipChange.Remove remove -> group.remove(remove.node());
-            case MembershipChange.Replace replace -> group.replace(replace.old(), replace.node());
-        };
     }
 }

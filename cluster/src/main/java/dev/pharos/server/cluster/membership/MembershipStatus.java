@@ -91,19 +91,15 @@ public record MembershipStatus(
             case ClusterFormation.Refuse no -> new Explanation(no.finding(), 0);
             case ClusterFormation.Waiting waiting when isNone ->
                     new Explanation(waiting.finding(), waiting.isBrief() ? ADDING_MILLIS : 0);
-            case ClusterFormation.AwaitStability awaitStability when isNone ->
-                    new Explanation(awaitStability.finding(), 0);
+            case ClusterFormation.AwaitStability waiting when isNone ->
+                    new Explanation(waiting.finding(), 0);
             case ClusterFormation.Found _ when isNone ->
                     soon(ADDING_MILLIS, new Phrase("this node is founding the cluster"));
-            case ClusterFormation.Join join when isNone ->
+            case ClusterFormation.Join(String id) when isNone ->
                     soon(
                             ADDING_MILLIS,
-                            new Phrase("this node is joining the cluster {id}")
-                                    .with("id", join.cluster()));
-            case ClusterFormation.Waiting _,
-                    ClusterFormation.AwaitStability _,
-                    ClusterFormation.Found _,
-                    ClusterFormation.Join _ ->
+                            new Phrase("this node is joining the cluster {id}").with("id", id));
+            case ClusterFormation.Blocked _, ClusterFormation.Found _, ClusterFormation.Join _ ->
                     isVoter ? ofMember() : ofNonVoter();
         };
     }
@@ -190,27 +186,24 @@ public record MembershipStatus(
     }
 
     private Finding noMajority(List<NodeId> missing, Phrase count) {
-        Phrase names = describe(missing);
+        List<SeedStatus> seeds =
+                missing.stream().flatMap(node -> findStatus(node).stream()).toList();
+        Optional<Phrase> remedies = new ClusterFindings(observation).specialRemedies(seeds);
+        if (remedies.isPresent()) {
+            return FindingKind.MAJORITY_BLOCKED
+                    .at(PLACE)
+                    .with("missing", describe(missing))
+                    .with("count", count)
+                    .with("remedies", remedies.get());
+        }
         NodeReport own = observation.own();
-        return new ClusterFindings(observation)
-                .specialRemedies(
-                        missing.stream().flatMap(node -> findStatus(node).stream()).toList())
-                .map(
-                        remedies ->
-                                FindingKind.MAJORITY_BLOCKED
-                                        .at(PLACE)
-                                        .with("missing", names)
-                                        .with("count", count)
-                                        .with("remedies", remedies))
-                .orElseGet(
-                        () ->
-                                FindingKind.NO_MAJORITY
-                                        .at(PLACE)
-                                        .with("down", missing.size())
-                                        .with("all", own.voters().size())
-                                        .with("data", dataInLog(own))
-                                        .with("missing", names)
-                                        .with("count", count));
+        return FindingKind.NO_MAJORITY
+                .at(PLACE)
+                .with("down", missing.size())
+                .with("all", own.voters().size())
+                .with("data", dataInLog(own))
+                .with("missing", describe(missing))
+                .with("count", count);
     }
 
     /** Names the data that needs a quorum. Configurations in a database need none. */

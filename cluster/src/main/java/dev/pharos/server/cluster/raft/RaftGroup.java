@@ -6,6 +6,10 @@ import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.ConsensusGroup;
+import dev.pharos.server.cluster.membership.MembershipChange;
+import dev.pharos.server.cluster.membership.MembershipChange.Add;
+import dev.pharos.server.cluster.membership.MembershipChange.Remove;
+import dev.pharos.server.cluster.membership.MembershipChange.Replace;
 import dev.pharos.server.cluster.raft.member.LeaderTerm;
 import dev.pharos.server.cluster.raft.member.LeaderTracker;
 import dev.pharos.server.cluster.raft.member.RaftMember;
@@ -29,33 +33,17 @@ import org.slf4j.LoggerFactory;
  * first receives the log, and becomes a voter when it has caught up. JRaft does both steps as one
  * membership change, which fails if the leader changes.
  */
-final class RaftGroup implements ConsensusGroup {
+record RaftGroup(
+        NodeRuntime runtime,
+        RaftMemberSettings settings,
+        LeaderTracker leaderTracker,
+        PeerRaftTransport transport,
+        RaftLog log)
+        implements ConsensusGroup {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
     /** The longest pause between the empty entries that {@link #appendUntilDone} appends. */
     private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
-
-    private final NodeRuntime runtime;
-    private final RaftMemberSettings settings;
-    private final NodeId self;
-    private final LeaderTracker leaderTracker;
-    private final PeerRaftTransport transport;
-    private final RaftLog log;
-
-    RaftGroup(
-            NodeRuntime runtime,
-            RaftMemberSettings settings,
-            LeaderTracker leaderTracker,
-            PeerRaftTransport transport,
-            RaftLog log) {
-        this.runtime = runtime;
-        this.settings = settings;
-        this.self = new NodeId(settings.self());
-        this.leaderTracker = leaderTracker;
-        this.transport = transport;
-        this.log = log;
-        leaderTracker.onEnd(this::onLeadershipEnd);
-    }
 
     @Override
     public void bootstrap() throws IOException {
@@ -81,39 +69,28 @@ final class RaftGroup implements ConsensusGroup {
     }
 
     @Override
-    public CompletionStage<Void> add(NodeId node) {
-        if (members().contains(node)) {
-            return CompletableFuture.completedStage(null);
+    public CompletionStage<Void> change(MembershipChange change) {
+        switch (change) {
+            case Add(NodeId node) when !members().contains(node) ->
+                    LOG.info("adding node={}; it will become a voter when it has caught up", node);
+            case Replace(NodeId old, NodeId node) ->
+                    LOG.info(
+                            "replacing node={} by={} as soon as the new node has caught up",
+                            old,
+                            node);
+            case Remove(NodeId node) when members().contains(node) -> {
+                LOG.info("removing node={}", node);
+                return begin(change, Phrase.inContext("member", "removed"));
+            }
+            case Add _, Remove _ -> {
+                return CompletableFuture.completedStage(null);
+            }
         }
-        LOG.info("adding node={}; it will become a voter when it has caught up", node);
-        return admit(node, RaftMember::add);
+        return begin(change, new Phrase("added")).whenComplete((_, _) -> leaderTracker.changed());
     }
 
-    @Override
-    public CompletionStage<Void> replace(NodeId old, NodeId node) {
-        LOG.info("replacing node={} by={} as soon as the new node has caught up", old, node);
-        return admit(node, (member, id, done) -> member.replace(old.value(), id, done));
-    }
-
-    @Override
-    public CompletionStage<Void> remove(NodeId node) {
-        if (!members().contains(node)) {
-            return CompletableFuture.completedStage(null);
-        }
-        LOG.info("removing node={}", node);
-        return change(node, RaftMember::remove, Phrase.inContext("member", "removed"));
-    }
-
-    private interface Change {
-        void in(RaftMember member, String node, Closure done);
-    }
-
-    private CompletionStage<Void> admit(NodeId node, Change change) {
-        return change(node, change, new Phrase("added"))
-                .whenComplete((_, _) -> leaderTracker.changed());
-    }
-
-    private CompletionStage<Void> change(NodeId node, Change change, Phrase outcome) {
+    private CompletionStage<Void> begin(MembershipChange change, Phrase outcome) {
+        NodeId node = change.node();
         Optional<RaftMember> member = log.member();
         if (member.isEmpty() || !leaderTracker.leads()) {
             return CompletableFuture.failedStage(
@@ -129,7 +106,7 @@ final class RaftGroup implements ConsensusGroup {
                         reply.completeExceptionally(refused(node, outcome, reason));
                     }
                 };
-        runtime.tasks().execute(() -> change.in(member.get(), node.value(), done));
+        runtime.tasks().execute(() -> member.get().change(change, done));
         appendUntilDone(reply, settings.electionTimeout());
         return reply;
     }
@@ -179,7 +156,7 @@ final class RaftGroup implements ConsensusGroup {
      * stops responding during that change, this node loses its majority and steps down. JRaft then
      * never starts an election, so this method schedules one.
      */
-    private void onLeadershipEnd() {
+    void onLeadershipEnd() {
         if (isAddingSecondMember()) {
             runtime.after(
                     settings.electionTimeout().multipliedBy(2),
@@ -222,6 +199,7 @@ final class RaftGroup implements ConsensusGroup {
     }
 
     private RaftRole role(Optional<NodeId> leader, long silentMillis) {
+        NodeId self = new NodeId(settings.self());
         if (leader.equals(Optional.of(self))) {
             return RaftRole.LEADER;
         }

@@ -218,10 +218,12 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         cluster.network().addListener(electionTimeout);
         leaderTracker.onChange(electionTimeout::onLeaderChange);
         leaderTracker.onMissed(electionTimeout::onMissedLeader);
+        RaftGroup group = new RaftGroup(runtime, settings.member(), leaderTracker, transport, this);
+        leaderTracker.onEnd(group::onLeadershipEnd);
         return new ClusterParts(
                 new ProposalForwarder(runtime, cluster.network(), this::proposeForwarded, subjects),
                 transport,
-                new RaftGroup(runtime, settings.member(), leaderTracker, transport, this),
+                group,
                 new MajorityCheck(runtime, self, cluster.network(), transport, leaderTracker));
     }
 

@@ -94,9 +94,11 @@ final class StateTransfer {
                 || pieceRequest.from() < 0) {
             String reason =
                     "the transfer of ephemeral instances must start again: this node no longer has"
-                            + " copy %s, which it was sending to node %s";
-            return CompletableFuture.failedStage(
-                    new IllegalStateException(reason.formatted(pieceRequest.copy(), from)));
+                            + " copy "
+                            + pieceRequest.copy()
+                            + ", which it was sending to node "
+                            + from;
+            return CompletableFuture.failedStage(new IllegalStateException(reason));
         }
         Piece piece = outgoingState.piece(pieceRequest.from());
         if (piece.next().isEmpty()) {

@@ -2,73 +2,60 @@ package dev.pharos.server.cluster.report;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
-import dev.pharos.server.cluster.codec.ByteReader;
-import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.ConfigFields;
+import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.finding.Findings.Restriction;
 import dev.pharos.server.spi.finding.Statement;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
-/** Writes and reads the findings that a node shares in its {@link NodeReport}. */
+/** Binary format of the findings that a node shares in its {@link NodeReport}. */
 final class FindingFields {
-    private static final Format<Resource> RESOURCE =
-            io ->
-                    new Resource(
-                            io.field(Resource::namespace, ConfigFields.NAMESPACE),
-                            io.text(Resource::group),
-                            io.text(Resource::name));
+    private static final Format<Phrase> PHRASE =
+            Format.TEXT.convert(Phrase::decode, Phrase::encode);
+    static final Format<Finding> FINDING = FindingFields::finding;
+    private static final Format<Instant> TIME =
+            Format.INT64.convert(Instant::ofEpochMilli, Instant::toEpochMilli);
 
     private FindingFields() {}
 
-    static void write(ByteWriter out, Finding finding) {
-        writeTexts(out, finding);
-        out.optional(finding.since().map(Instant::toEpochMilli), ByteWriter::int64);
-        out.optional(
-                finding.restriction(),
-                (_, names) -> {
-                    out.each(names.resources(), RESOURCE::write);
-                    writeTexts(out, names.forOthers());
-                });
-    }
-
-    static Finding read(ByteReader in) {
-        Finding plain = readTexts(in);
-        Finding dated =
-                in.optional(ByteReader::int64)
-                        .map(millis -> plain.withSince(Instant.ofEpochMilli(millis)))
-                        .orElse(plain);
-        return in.optional(_ -> dated.naming(in.each(RESOURCE::read), readTexts(in))).orElse(dated);
-    }
-
-    private static void writeTexts(ByteWriter out, Finding finding) {
-        out.text(finding.kind().name());
-        for (Phrase text :
-                List.of(
-                        finding.placeText(),
-                        finding.problem().opening(),
-                        finding.problem().details(),
-                        finding.fix().opening(),
-                        finding.fix().details())) {
-            out.text(text.encode());
-        }
+    private static Finding finding(Fields<Finding> io) {
+        Finding plain = texts(io);
+        Finding dated = io.optional(Finding::since, TIME).map(plain::withSince).orElse(plain);
+        return io.optional(Finding::restriction, FindingFields::restriction)
+                .map(names -> dated.naming(names.resources(), names.forOthers()))
+                .orElse(dated);
     }
 
     /** A kind that only a newer release knows keeps its texts, and gets a general code. */
-    private static Finding readTexts(ByteReader in) {
+    private static Finding texts(Fields<Finding> io) {
         return new Finding(
-                in.constantOr(FindingKind.NODE_IN_TROUBLE),
-                phrase(in),
-                new Statement(phrase(in), phrase(in)),
-                new Statement(phrase(in), phrase(in)),
+                io.field(Finding::kind, Format.constantOr(FindingKind.NODE_IN_TROUBLE)),
+                io.field(Finding::placeText, PHRASE),
+                io.field(Finding::problem, FindingFields::statement),
+                io.field(Finding::fix, FindingFields::statement),
                 Optional.empty(),
                 Optional.empty());
     }
 
-    private static Phrase phrase(ByteReader in) {
-        return Phrase.decode(in.text());
+    private static Statement statement(Fields<Statement> io) {
+        return new Statement(
+                io.field(Statement::opening, PHRASE), io.field(Statement::details, PHRASE));
+    }
+
+    private static Restriction restriction(Fields<Restriction> io) {
+        return new Restriction(
+                io.list(Restriction::resources, FindingFields::resource),
+                io.field(Restriction::forOthers, FindingFields::texts));
+    }
+
+    private static Resource resource(Fields<Resource> io) {
+        return new Resource(
+                io.field(Resource::namespace, ConfigFields.NAMESPACE),
+                io.text(Resource::group),
+                io.text(Resource::name));
     }
 }

@@ -175,7 +175,7 @@ public record NodeReport(
         out.text(trouble.text().chinese());
         out.optional(
                 details.flatMap(NodeDetails::findings),
-                (_, all) -> out.each(all, FindingFields::write));
+                (_, all) -> out.each(all, FindingFields.FINDING::write));
         out.text(trouble.text().encode());
         return out.toBytes();
     }
@@ -219,7 +219,8 @@ public record NodeReport(
                                     new Phrase(english.text().english(), in.text())));
         }
         if (in.hasMore()) {
-            Optional<List<Finding>> findings = in.optional(_ -> in.each(FindingFields::read));
+            Optional<List<Finding>> findings =
+                    in.optional(_ -> in.each(FindingFields.FINDING::read));
             report =
                     report.withDetails(report.details().map(known -> known.withFindings(findings)));
         }
@@ -236,7 +237,8 @@ public record NodeReport(
      * release is treated as the most serious kind.
      */
     private static NodeTrouble trouble(ByteReader in) {
-        return new NodeTrouble(in.constantOr(NodeTrouble.Kind.LOG), ForeignText.of(in.text()));
+        return new NodeTrouble(
+                in.read(Format.constantOr(NodeTrouble.Kind.LOG)), ForeignText.of(in.text()));
     }
 
     private static SeedNodes nodes(String text, Optional<SeedNodes> last) {

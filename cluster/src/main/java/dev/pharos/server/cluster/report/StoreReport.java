@@ -30,9 +30,9 @@ public record StoreReport(StoreMark mark, boolean isRefused, Position position, 
 
     /** An unknown {@link Standing} from a newer release is treated as "not confirmed". */
     private static StoreMark markFields(Fields<StoreMark> io) {
-        Format<Standing> standing =
-                Format.of((out, one) -> out.text(one.name()), in -> in.constantOr(Standing.NONE));
-        return new StoreMark(io.field(StoreMark::standing, standing), io.text(StoreMark::address));
+        return new StoreMark(
+                io.field(StoreMark::standing, Format.constantOr(Standing.NONE)),
+                io.text(StoreMark::address));
     }
 
     private static Position positionFields(Fields<Position> io) {

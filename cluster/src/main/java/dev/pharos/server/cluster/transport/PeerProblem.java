@@ -43,26 +43,34 @@ public record PeerProblem(Kind kind, String text, Phrase translated) {
 
     /** The kinds of problems that callers handle differently. */
     public enum Kind {
-        NONE,
-        UNTRIED,
+        NONE(Phrase.EMPTY),
+        UNTRIED(Phrase.inContext("problem of a peer", "not tried yet")),
         /** The target is reachable, but the network has delayed several recent pings. */
-        SLOW,
+        SLOW(Phrase.inContext("problem of a peer", "the network is slow or keeps breaking")),
         /** No process is listening at the target. */
-        REFUSED,
-        SILENT,
-        UNRESOLVED,
-        NOT_A_NODE,
-        WRONG_SECRET,
-        OTHER_VERSION,
-        OTHER_CLUSTER,
+        REFUSED(Phrase.inContext("problem of a peer", "the connection was refused")),
+        SILENT(Phrase.inContext("problem of a peer", "no answer")),
+        UNRESOLVED(Phrase.inContext("problem of a peer", "the host name cannot be resolved")),
+        NOT_A_NODE(Phrase.inContext("problem of a peer", "another program answers")),
+        WRONG_SECRET(Phrase.inContext("problem of a peer", "another secret")),
+        OTHER_VERSION(Phrase.inContext("problem of a peer", "incompatible version")),
+        OTHER_CLUSTER(Phrase.inContext("problem of a peer", "belongs to another cluster")),
         /** Another process has the id of this node. */
-        COPIED,
+        COPIED(Phrase.inContext("problem of a peer", "duplicate node id")),
         /**
          * The target refuses the connection because this node's address is not in the target's node
          * list.
          */
-        NOT_LISTED,
-        FAILED
+        NOT_LISTED(Phrase.inContext("problem of a peer", "its list lacks this node")),
+        FAILED(Phrase.EMPTY);
+
+        /** The translated summary of this kind, or an empty phrase if the kind has none. */
+        @SuppressWarnings("ImmutableEnumChecker") // A Phrase is immutable.
+        private final Phrase summary;
+
+        Kind(Phrase summary) {
+            this.summary = summary;
+        }
     }
 
     public PeerProblem(Kind kind, String text) {
@@ -100,35 +108,8 @@ public record PeerProblem(Kind kind, String text, Phrase translated) {
 
     /** Returns the text with its translations. */
     public Phrase phrase() {
-        return translated.isEmpty() ? ofKind() : translated;
-    }
-
-    private Phrase ofKind() {
-        Phrase summary =
-                switch (kind) {
-                    case UNTRIED -> Phrase.inContext("problem of a peer", "not tried yet");
-                    case SLOW ->
-                            Phrase.inContext(
-                                    "problem of a peer", "the network is slow or keeps breaking");
-                    case REFUSED ->
-                            Phrase.inContext("problem of a peer", "the connection was refused");
-                    case SILENT -> Phrase.inContext("problem of a peer", "no answer");
-                    case UNRESOLVED ->
-                            Phrase.inContext(
-                                    "problem of a peer", "the host name cannot be resolved");
-                    case NOT_A_NODE ->
-                            Phrase.inContext("problem of a peer", "another program answers");
-                    case WRONG_SECRET -> Phrase.inContext("problem of a peer", "another secret");
-                    case OTHER_VERSION ->
-                            Phrase.inContext("problem of a peer", "incompatible version");
-                    case OTHER_CLUSTER ->
-                            Phrase.inContext("problem of a peer", "belongs to another cluster");
-                    case COPIED -> Phrase.inContext("problem of a peer", "duplicate node id");
-                    case NOT_LISTED ->
-                            Phrase.inContext("problem of a peer", "its list lacks this node");
-                    case NONE, FAILED -> ForeignText.of(text);
-                };
-        return summary.withEnglish(text);
+        Phrase summary = kind.summary.isEmpty() ? ForeignText.of(text) : kind.summary;
+        return translated.isEmpty() ? summary.withEnglish(text) : translated;
     }
 
     @Override

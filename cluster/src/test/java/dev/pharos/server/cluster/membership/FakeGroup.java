@@ -80,18 +80,15 @@ final class FakeGroup implements ConsensusGroup {
     }
 
     @Override
-    public CompletionStage<Void> add(NodeId node) {
-        return change("add " + node, List.of(), List.of(node));
-    }
-
-    @Override
-    public CompletionStage<Void> replace(NodeId old, NodeId node) {
-        return change("replace " + old + " by " + node, List.of(old), List.of(node));
-    }
-
-    @Override
-    public CompletionStage<Void> remove(NodeId node) {
-        return change("remove " + node, List.of(node), List.of());
+    public CompletionStage<Void> change(MembershipChange change) {
+        return switch (change) {
+            case MembershipChange.Add(NodeId node) ->
+                    change("add " + node, List.of(), List.of(node));
+            case MembershipChange.Replace(NodeId old, NodeId node) ->
+                    change("replace " + old + " by " + node, List.of(old), List.of(node));
+            case MembershipChange.Remove(NodeId node) ->
+                    change("remove " + node, List.of(node), List.of());
+        };
     }
 
     private CompletionStage<Void> change(String change, List<NodeId> out, List<NodeId> in) {

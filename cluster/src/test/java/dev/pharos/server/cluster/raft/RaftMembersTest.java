@@ -13,6 +13,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.membership.MembershipChange;
 import dev.pharos.server.cluster.raft.storage.SimDisk;
 import dev.pharos.server.spi.cluster.RaftRole;
 import java.io.File;
@@ -74,7 +75,7 @@ final class RaftMembersTest {
             group.start(i);
             assertThat(group.member(i).status().role()).isEqualTo(RaftRole.NONE);
             NodeId next = group.id(i);
-            group.change(raft -> raft.add(next));
+            group.change(raft -> raft.change(new MembershipChange.Add(next)));
             int size = i + 1;
             await().until(() -> first.log().group().members().size() == size);
             assertThat(first.log().group().members()).contains(next);
@@ -122,7 +123,11 @@ final class RaftMembersTest {
         CompletableFuture<Void> added = CompletableFuture.completedFuture(null);
         while (first.log().group().members().size() == 1) {
             if (added.isDone()) { // on a busy machine an attempt may time out
-                added = first.log().group().add(group.id(1)).toCompletableFuture();
+                added =
+                        first.log()
+                                .group()
+                                .change(new MembershipChange.Add(group.id(1)))
+                                .toCompletableFuture();
             }
             Thread.onSpinWait();
         }
@@ -154,12 +159,12 @@ final class RaftMembersTest {
 
         await().until(
                         () -> {
-                            var _ = leader.group().add(group.id(1));
+                            var _ = leader.group().change(new MembershipChange.Add(group.id(1)));
                             return leader.lastAppliedIndex() > lastWrite + 1;
                         });
 
         full.limit(Long.MAX_VALUE);
-        group.change(raft -> raft.add(group.id(1)));
+        group.change(raft -> raft.change(new MembershipChange.Add(group.id(1))));
         insist(group.member(1).log()::barrier);
         assertThat(group.member(1).recordingState().applied()).hasSize(FAR_BEHIND);
     }
@@ -241,8 +246,8 @@ final class RaftMembersTest {
         await().until(() -> behind.applied().contains("after"));
 
         // Otherwise the leader would wait an election timeout for a successor when it is closed.
-        group.change(raft -> raft.remove(group.id(0)));
-        group.change(raft -> raft.remove(group.id(2)));
+        group.change(raft -> raft.change(new MembershipChange.Remove(group.id(0))));
+        group.change(raft -> raft.change(new MembershipChange.Remove(group.id(2))));
     }
 
     /** Making a small disk takes the right to mount; without it the test is skipped. */
@@ -312,13 +317,13 @@ final class RaftMembersTest {
         group = ThreeMembersInProcess.steady(folder, EACH_TEN);
         int leader = group.leader();
         int out = group.follower();
-        group.change(raft -> raft.remove(group.id(out)));
+        group.change(raft -> raft.change(new MembershipChange.Remove(group.id(out))));
         await().until(() -> group.member(leader).log().group().members().size() == 2);
         assertThat(group.member(leader).log().group().members()).doesNotContain(group.id(out));
         group.kill(out);
         answer(group.member(leader).log().append(remove("two")));
         group.start(out);
-        group.change(raft -> raft.add(group.id(out)));
+        group.change(raft -> raft.change(new MembershipChange.Add(group.id(out))));
         await().until(() -> group.member(out).status().role() == RaftRole.FOLLOWER);
     }
 
@@ -328,9 +333,10 @@ final class RaftMembersTest {
         ThreeMembersInProcess.RunningMember leader = group.member(group.leader());
         ThreeMembersInProcess.RunningMember follower = group.member(group.follower());
         NodeId nobody = new NodeId("nobody");
-        assertThat(fault(follower.log().group().add(nobody)))
+        assertThat(fault(follower.log().group().change(new MembershipChange.Add(nobody))))
                 .hasMessageContaining("node nobody was not added: this node is not the leader");
-        assertThat(fault(leader.log().group().add(nobody))).hasMessageContaining("was not added");
+        assertThat(fault(leader.log().group().change(new MembershipChange.Add(nobody))))
+                .hasMessageContaining("was not added");
         assertThat(leader.log().group().members()).hasSize(3);
         answer(leader.log().append(remove("goes on")));
     }

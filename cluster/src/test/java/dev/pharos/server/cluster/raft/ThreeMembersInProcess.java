@@ -9,6 +9,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.membership.ConsensusGroup;
+import dev.pharos.server.cluster.membership.MembershipChange;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.member.ClusterAccess;
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
@@ -114,7 +115,7 @@ public final class ThreeMembersInProcess implements AutoCloseable {
         for (int i = 1; i < 3; i++) {
             start(i);
             NodeId next = id(i);
-            change(raft -> raft.add(next));
+            change(raft -> raft.change(new MembershipChange.Add(next)));
         }
     }
 

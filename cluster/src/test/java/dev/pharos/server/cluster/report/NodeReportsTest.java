@@ -178,9 +178,9 @@ final class NodeReportsTest {
         List<Finding> findings =
                 List.of(named, FindingKind.DISK_SLOW.at("data").with("millis", 500));
 
-        byte[] bytes = ByteWriter.encode(out -> out.each(findings, FindingFields::write));
+        byte[] bytes = ByteWriter.encode(out -> out.each(findings, FindingFields.FINDING::write));
 
-        assertThat(new ByteReader(bytes).each(FindingFields::read)).isEqualTo(findings);
+        assertThat(new ByteReader(bytes).each(FindingFields.FINDING::read)).isEqualTo(findings);
     }
 
     private NodeReports reports(Duration fresh) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -324,13 +325,9 @@ public record ChangeLog(CommandCodec codec) {
         }
     }
 
-    /** Receives the changes that a query has read, one at a time. */
-    public interface ChangeConsumer {
-        void accept(Change change) throws SQLException;
-    }
-
     /** Passes all changes after the given revision to the consumer, in order. */
-    public void after(Session session, long revision, ChangeConsumer consumer) throws SQLException {
+    public void after(Session session, long revision, Consumer<Change> consumer)
+            throws SQLException {
         session.each(
                 "SELECT revision, operation_id, config_id, history_id, "
                         + session.dialect().seconds("gmt_create")

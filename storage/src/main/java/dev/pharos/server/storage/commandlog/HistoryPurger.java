@@ -22,11 +22,6 @@ final class HistoryPurger implements AutoCloseable {
     private final ChangeLog changes;
     private volatile boolean closed;
 
-    private interface Step {
-        /** Returns whether there may be more to delete. */
-        boolean run() throws SQLException;
-    }
-
     HistoryPurger(Connector connector, ChangeLog changes) {
         this.connector = connector;
         this.changes = changes;
@@ -36,17 +31,18 @@ final class HistoryPurger implements AutoCloseable {
         long ageMillis = command.atMillis() - command.beforeMillis();
         try (Session session = connector.open()) {
             HistoryTable history = new HistoryTable(TableColumns.read(session));
-            repeat(session, () -> history.purge(session, ageMillis));
-            repeat(session, () -> changes.purge(session));
+            repeat(session, _ -> history.purge(session, ageMillis));
+            repeat(session, changes::purge);
         } catch (SQLException e) {
             LOG.warn("could not delete old history from the database: {}", SqlErrors.message(e));
         }
     }
 
-    private void repeat(Session session, Step step) throws SQLException {
+    /** Repeats a step for as long as it returns that there may be more to delete. */
+    private void repeat(Session session, Session.Task<Boolean> step) throws SQLException {
         boolean hasMore = true;
         while (hasMore && !closed) {
-            hasMore = step.run();
+            hasMore = step.run(session);
             session.commit();
         }
     }

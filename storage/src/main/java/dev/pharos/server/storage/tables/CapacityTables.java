@@ -1,6 +1,7 @@
 package dev.pharos.server.storage.tables;
 
 import dev.pharos.core.config.Capacity;
+import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Row;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
@@ -18,7 +19,8 @@ record CapacityTables(TableColumns columns) {
     SortedMap<Capacity.Scope, Capacity> all(Session session) throws SQLException {
         SortedMap<Capacity.Scope, Capacity> all = new TreeMap<>();
         for (Capacity.Kind kind : Capacity.Kind.values()) {
-            read(session, kind, "", all);
+            session.each(
+                    select(kind), row -> all.put(new Capacity.Scope(kind, row.text(1)), read(row)));
         }
         return all;
     }
@@ -31,34 +33,26 @@ record CapacityTables(TableColumns columns) {
             throws SQLException {
         SortedMap<Capacity.Scope, Capacity> found = new TreeMap<>();
         String where = " WHERE " + column(scope.kind()) + " = ? FOR UPDATE";
-        read(session, scope.kind(), where, found, scope.name());
+        session.each(
+                select(scope.kind()) + where,
+                row -> found.put(new Capacity.Scope(scope.kind(), row.text(1)), read(row)),
+                scope.name());
         found.keySet().removeIf(one -> !one.equals(scope));
         return found;
     }
 
-    private void read(
-            Session session,
-            Capacity.Kind kind,
-            String where,
-            SortedMap<Capacity.Scope, Capacity> found,
-            Object... values)
-            throws SQLException {
+    private String select(Capacity.Kind kind) {
+        return "SELECT %s, quota, max_size, max_aggr_count, max_aggr_size FROM %s"
+                .formatted(column(kind), columns.readable(table(kind)));
+    }
+
+    private static Capacity read(ResultRow row) throws SQLException {
         Capacity standard = Capacity.STANDARD;
-        session.each(
-                "SELECT "
-                        + column(kind)
-                        + ", quota, max_size, max_aggr_count, max_aggr_size FROM "
-                        + columns.readable(table(kind))
-                        + where,
-                row ->
-                        found.put(
-                                new Capacity.Scope(kind, row.text(1)),
-                                new Capacity(
-                                        orElse(row.number(2), standard.quota()),
-                                        orElse(row.number(3), standard.contentMax()),
-                                        orElse(row.number(4), standard.aggregatesMax()),
-                                        orElse(row.number(5), standard.aggregateMax()))),
-                values);
+        return new Capacity(
+                orElse(row.number(2), standard.quota()),
+                orElse(row.number(3), standard.contentMax()),
+                orElse(row.number(4), standard.aggregatesMax()),
+                orElse(row.number(5), standard.aggregateMax()));
     }
 
     private static int orElse(long value, int standard) {

@@ -6,7 +6,6 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.server.storage.connection.ColumnZone;
 import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Row;
 import dev.pharos.server.storage.connection.RowId;
@@ -22,7 +21,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Reads and writes the former versions of configurations in the table {@code his_config_info}. */
-public final class HistoryTable {
+public record HistoryTable(TableColumns columns) {
     private static final String NAME = "his_config_info";
     private static final String GRAY = "gray";
 
@@ -34,24 +33,17 @@ public final class HistoryTable {
 
     private static final int DELETED_AT_ONCE = 1_000;
 
-    private final TableColumns columns;
-    private final ColumnZone zone;
-    private final String keyColumns;
-
     /**
      * Identifies the main version or a gray release of a configuration. {@code gray} is empty for
      * the main version.
      */
     private record Release(ConfigKey key, String gray) {}
 
-    public HistoryTable(TableColumns columns) {
-        this.columns = columns;
-        this.zone = columns.urlZone();
-        this.keyColumns =
-                "nid, data_id, group_id, tenant_id, app_name, "
-                        + columns.orElse(NAME, "gray_name", "''")
-                        + ", "
-                        + columns.orElse(NAME, "ext_info", "''");
+    private String keyColumns() {
+        return "nid, data_id, group_id, tenant_id, app_name, "
+                + columns.orElse(NAME, "gray_name", "''")
+                + ", "
+                + columns.orElse(NAME, "ext_info", "''");
     }
 
     /** Returns the newest rows, newest first. */
@@ -63,9 +55,9 @@ public final class HistoryTable {
         Map<Release, AuditStamp> published = new HashMap<>();
         session.eachSmall(
                 "SELECT "
-                        + keyColumns
+                        + keyColumns()
                         + ", op_type, md5, OCTET_LENGTH(content), src_user, src_ip, "
-                        + zone.select("gmt_modified")
+                        + columns.urlZone().select("gmt_modified")
                         + " FROM "
                         + columns.readable(NAME)
                         + " WHERE nid >= ? ORDER BY nid",
@@ -85,7 +77,8 @@ public final class HistoryTable {
         ExtInfo info = ExtInfo.read(row.text(7));
         HistoryRow.Operation operation = operation(row.text(8).strip());
         AuditStamp changed =
-                new AuditStamp(new Author(row.text(11), row.text(12)), zone.millis(row, 13));
+                new AuditStamp(
+                        new Author(row.text(11), row.text(12)), columns.urlZone().millis(row, 13));
         Optional<AuditStamp> previous =
                 Optional.ofNullable(
                         operation == HistoryRow.Operation.DELETE
@@ -127,7 +120,7 @@ public final class HistoryTable {
 
     private String selectBody() {
         return "SELECT "
-                + keyColumns
+                + keyColumns()
                 + ", content, "
                 + columns.dataKey(NAME)
                 + " FROM "
@@ -192,8 +185,8 @@ public final class HistoryTable {
                         .with("op_type", row.operation().letter())
                         .with("src_user", author.user())
                         .with("src_ip", columns.cut(NAME, "src_ip", author.ip()))
-                        .time("gmt_create", row.changed().atMillis(), zone)
-                        .time("gmt_modified", row.changed().atMillis(), zone);
+                        .time("gmt_create", row.changed().atMillis(), columns.urlZone())
+                        .time("gmt_modified", row.changed().atMillis(), columns.urlZone());
         if (columns.has(NAME, "encrypted_data_key")) {
             values.with("encrypted_data_key", change.body().content().encryptedKey());
         }
@@ -220,9 +213,9 @@ public final class HistoryTable {
                                 .deleteSome(
                                         NAME,
                                         "nid",
-                                        "gmt_modified < " + zone.place(),
+                                        "gmt_modified < " + columns.urlZone().place(),
                                         DELETED_AT_ONCE),
-                        zone.value(now - ageMillis));
+                        columns.urlZone().value(now - ageMillis));
         return count == DELETED_AT_ONCE;
     }
 }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HistoryBodyFile {
     private static final Pattern NAME = Pattern.compile("history-(\\d{18})");
-    private static final String TEMPORARY = ".new";
+
     private static final int INDEX_MAGIC = 0x50484249; // "PHBI" in ASCII
     private static final int INDEX_END_BYTES = 2 * Integer.BYTES;
     private static final int RUN_BYTES = 128 << 10;
@@ -281,7 +281,7 @@ final class HistoryBodyFile {
     /** Rewrites a sealed file so that it contains only the records that are still needed. */
     HistoryBodyFile compact() throws IOException {
         wasCompactionTried = true;
-        String unborn = name() + TEMPORARY;
+        String unborn = name() + Disk.TEMPORARY;
         Files.deleteIfExists(disk.folder().resolve(unborn));
         long at = HistoryFileHeader.BYTES;
         try (FileChannel old = FileChannel.open(path(), READ);
@@ -348,7 +348,7 @@ final class HistoryBodyFile {
      * @param texts the new contents, by row number
      */
     void replace(Map<Long, String> texts) throws IOException {
-        String unborn = name() + TEMPORARY;
+        String unborn = name() + Disk.TEMPORARY;
         Files.deleteIfExists(disk.folder().resolve(unborn));
         long at = HistoryFileHeader.BYTES;
         try (FileChannel old = FileChannel.open(path(), READ);

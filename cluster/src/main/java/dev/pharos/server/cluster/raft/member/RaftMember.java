@@ -17,6 +17,10 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cluster.membership.MembershipChange;
+import dev.pharos.server.cluster.membership.MembershipChange.Add;
+import dev.pharos.server.cluster.membership.MembershipChange.Remove;
+import dev.pharos.server.cluster.membership.MembershipChange.Replace;
 import dev.pharos.server.cluster.raft.rpc.LibraryNode;
 import dev.pharos.server.cluster.raft.rpc.RaftReplyContext;
 import dev.pharos.server.cluster.raft.rpc.RaftRpcClient;
@@ -299,36 +303,25 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Adds a node, and makes it a voter once it has caught up. {@code done} receives the outcome.
-     * Blocks.
+     * Starts a change of the voters. {@code done} receives the outcome. JRaft throws if the same
+     * change is requested twice or another change is running. Such an exception is passed to {@code
+     * done} as an error status. Blocks.
      */
-    public void add(String id, Closure done) {
-        change(done, () -> node.addPeer(peer(id), done));
-    }
-
-    /** Removes a member from the voters. {@code done} receives the outcome. Blocks. */
-    public void remove(String id, Closure done) {
-        change(done, () -> node.removePeer(peer(id), done));
-    }
-
-    /**
-     * Replaces the voter {@code old} with the node {@code id}, once that node has caught up. {@code
-     * done} receives the outcome. Blocks.
-     */
-    public void replace(String old, String id, Closure done) {
-        Configuration next = new Configuration();
-        voters().stream().filter(one -> !one.equals(old)).forEach(one -> next.addPeer(peer(one)));
-        next.addPeer(peer(id));
-        change(done, () -> node.changePeers(next, done));
-    }
-
-    /**
-     * Starts a membership change. JRaft throws if the same change is requested twice or another
-     * change is running. Such an exception is passed to {@code done} as an error status.
-     */
-    private static void change(Closure done, Runnable change) {
+    public void change(MembershipChange change, Closure done) {
+        PeerId peer = peer(change.node().value());
         try {
-            change.run();
+            switch (change) {
+                case Add _ -> node.addPeer(peer, done);
+                case Remove _ -> node.removePeer(peer, done);
+                case Replace(NodeId old, _) -> {
+                    Configuration next = new Configuration();
+                    voters().stream()
+                            .filter(one -> !one.equals(old.value()))
+                            .forEach(one -> next.addPeer(peer(one)));
+                    next.addPeer(peer);
+                    node.changePeers(next, done);
+                }
+            }
         } catch (IllegalArgumentException | IllegalStateException e) {
             done.run(new Status(RaftError.EBUSY, String.valueOf(e.getMessage())));
         }

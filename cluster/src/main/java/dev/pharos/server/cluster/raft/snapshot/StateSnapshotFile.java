@@ -66,14 +66,15 @@ public record StateSnapshotFile(Path file, Subjects subjects) {
 
     /** Writes a copy without the parts that match. The caller must sync the copy to disk. */
     void copyWithout(Predicate<ByteBuffer> isLeftOut, Path to) throws IOException {
-        new ChecksummedFile(to, KIND)
-                .write(
-                        parts ->
-                                read(
-                                        part -> {
-                                            if (!isLeftOut.test(part)) {
-                                                parts.accept(part.array());
-                                            }
-                                        }));
+        new ChecksummedFile(to, KIND).write(parts -> read(part -> copy(part, isLeftOut, parts)));
+    }
+
+    private static void copy(
+            ByteBuffer part, Predicate<ByteBuffer> isLeftOut, Consumer<byte[]> to) {
+        if (!isLeftOut.test(part)) {
+            byte[] bytes = new byte[part.remaining()];
+            part.get(bytes);
+            to.accept(bytes);
+        }
     }
 }
