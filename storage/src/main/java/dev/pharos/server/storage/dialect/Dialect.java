@@ -173,8 +173,9 @@ public enum Dialect {
                   AND datname = current_database() AND usename = current_user
                   AND state = 'active' AND wait_event_type = 'Client'
                   AND state_change < now() - INTERVAL '5' SECOND
-                """;
-        return this == MYSQL ? Optional.empty() : Optional.of(sql.formatted(table));
+                """
+                        .formatted(table);
+        return this == MYSQL ? Optional.empty() : Optional.of(sql);
     }
 
     /** Returns how many rows of a result the driver may fetch at once. */
@@ -236,11 +237,12 @@ public enum Dialect {
                   (SELECT COUNT(*) FROM pg_index
                     WHERE indrelid = c.oid AND indisunique AND indkey::text = attnum::text)
                 FROM %s
-                """;
+                """
+                        .formatted(VISIBLE_COLUMNS);
         return this == MYSQL
                 ? "SELECT table_name, column_name, character_maximum_length, data_type, 1 FROM"
                         + " information_schema.columns WHERE table_schema = DATABASE()"
-                : catalog.formatted(VISIBLE_COLUMNS);
+                : catalog;
     }
 
     /** Returns a query that finds a row if the table exists. */
@@ -269,8 +271,9 @@ public enum Dialect {
                     attidentity
                   FROM %s OFFSET 0) found
                 WHERE has_sequence_privilege(name, 'USAGE') OR (name <> '' AND attidentity = '')
-                """;
-        return this == MYSQL ? Optional.empty() : Optional.of(sql.formatted(VISIBLE_COLUMNS));
+                """
+                        .formatted(VISIBLE_COLUMNS);
+        return this == MYSQL ? Optional.empty() : Optional.of(sql);
     }
 
     /**
