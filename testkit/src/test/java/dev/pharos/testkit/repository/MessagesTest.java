@@ -98,7 +98,9 @@ final class MessagesTest {
                     help.contains(new Catalogue.Key("", violation.text()))
                             || ENGLISH.stream().anyMatch(place::startsWith);
 
-            case LITERAL_ENGLISH -> violation.file().equals("Phrase.java");
+            case LITERAL_ENGLISH ->
+                    violation.file().equals("Phrase.java")
+                            || place.matches("FindingKind.java new Phrase\\((cause|remedy)\\)");
             default -> false;
         };
     }

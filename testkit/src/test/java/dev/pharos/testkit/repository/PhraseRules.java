@@ -199,16 +199,28 @@ final class PhraseRules {
                 report(Rule.LITERAL_ENGLISH, creation.toString());
             }
             collect(creation);
+            if (callee(creation).equals("FindingKind")) {
+                texts.subList(texts.size() - 2, texts.size()).forEach(this::collectStatement);
+            }
             return super.visitNewClass(creation, null);
         }
 
         private void collect(Tree tree) {
-            key(tree)
-                    .ifPresent(
-                            key ->
-                                    result.texts()
-                                            .computeIfAbsent(key, _ -> new TreeSet<>())
-                                            .add(file()));
+            key(tree).ifPresent(this::collect);
+        }
+
+        private void collect(Catalogue.Key key) {
+            result.texts().computeIfAbsent(key, _ -> new TreeSet<>()).add(file());
+        }
+
+        /** Collects the cause or the remedy of a finding, which is usually a plain string. */
+        private void collectStatement(Tree tree) {
+            Optional<String> text = literal(tree);
+            if (text.isPresent()) {
+                collect(new Catalogue.Key("", text.get()));
+            } else if (key(tree).isEmpty()) {
+                report(Rule.LITERAL_ENGLISH, tree.toString());
+            }
         }
 
         @Override

@@ -13,6 +13,7 @@ import static dev.pharos.server.spi.finding.Scope.OBSERVER;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -31,48 +32,32 @@ import java.util.stream.Stream;
 public enum FindingKind {
     // Problems with the node list and with the listed nodes.
     LIST_UNUSABLE(
-            "list-unusable",
             BROKEN,
             MACHINE,
-            new Phrase("the node list is invalid, so the node cannot use it:\n" + "{reason}"),
-            new Phrase(
-                    "correct the node list.\n"
-                            + "A running node uses the previous list until you save the corrected"
-                            + " file,"
-                            + " and needs no restart")),
+            "the node list is invalid, so the node cannot use it:\n" + "{reason}",
+            "correct the node list.\n"
+                    + "A running node uses the previous list until you save the corrected file,"
+                    + " and needs no restart"),
     LOCALHOST_LISTED(
-            "localhost-listed",
             UNREACHABLE,
             CLUSTER,
-            new Phrase(
-                    "{place}: {entry} is a loopback address, so {others} cannot reach that node"),
-            new Phrase(
-                    "in the node list, replace the loopback address with the network address of"
-                            + " that"
-                            + " node's machine.\n"
-                            + "If all nodes run on one machine, you can instead use loopback"
-                            + " addresses"
-                            + " for all of them")),
+            "{place}: {entry} is a loopback address, so {others} cannot reach that node",
+            "in the node list, replace the loopback address with the network address of that"
+                    + " node's machine.\n"
+                    + "If all nodes run on one machine, you can instead use loopback addresses for"
+                    + " all of them"),
     NODE_LISTED_TWICE(
-            "node-listed-twice",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "{place}: the entries {entries} refer to the same node, so the cluster has"
-                            + " fewer"
-                            + " nodes than its list shows"),
-            new Phrase("list each node only once")),
+            "{place}: the entries {entries} refer to the same node, so the cluster has fewer"
+                    + " nodes than its list shows",
+            "list each node only once"),
     NODE_NOT_LISTED(
-            "node-not-listed",
             BROKEN,
             MACHINE,
-            new Phrase(
-                    "this node is not listed in {place}, so it cannot stay a member of the"
-                            + " cluster"),
-            new Phrase(
-                    "add this node's address, {address}, to the node list on all nodes. Or set"
-                            + " server.port and nacos.inetutils.ip-address to match an entry of the"
-                            + " list")),
+            "this node is not listed in {place}, so it cannot stay a member of the cluster",
+            "add this node's address, {address}, to the node list on all nodes. Or set"
+                    + " server.port and nacos.inetutils.ip-address to match an entry of the list"),
     NAME_LACKS_NODE(
             "node-not-listed",
             BROKEN,
@@ -83,1584 +68,1048 @@ public enum FindingKind {
                             + " cluster"),
             new Phrase("wait until the DNS name also resolves to this node's address, {address}")),
     LISTS_DIFFER(
-            "lists-differ",
             WARNING,
             OBSERVER,
-            new Phrase(
-                    "the node lists differ, so the nodes may disagree about the members:\n"
-                            + "the nodes have different lists: this node has {own}, but {place} has"
-                            + " {other} ({source})"),
-            new Phrase("give all nodes the same node list")),
+            "the node lists differ, so the nodes may disagree about the members:\n"
+                    + "the nodes have different lists: this node has {own}, but {place} has"
+                    + " {other} ({source})",
+            "give all nodes the same node list"),
     ADDRESSES_DIFFER(
             "lists-differ",
             WARNING,
             OBSERVER,
-            new Phrase(
-                    "the node lists differ, so the nodes may disagree about the members:\n"
-                            + "the nodes have different lists: this node has {own}, but {place} has"
-                            + " {other} ({source})"),
-            new Phrase("wait until the DNS name resolves to the same addresses on all nodes")),
+            "the node lists differ, so the nodes may disagree about the members:\n"
+                    + "the nodes have different lists: this node has {own}, but {place} has"
+                    + " {other} ({source})",
+            "wait until the DNS name resolves to the same addresses on all nodes"),
     NOT_LISTED_THERE(
             "lists-differ",
             UNREACHABLE,
             OBSERVER,
-            new Phrase(
-                    "{place} refuses this node, so the two nodes cannot work together:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "give all nodes the same node list. In that list, use the source IP address of"
-                            + " each"
-                            + " node's outgoing connections. Or set the same pharos.cluster.secret"
-                            + " on all"
-                            + " nodes")),
+            "{place} refuses this node, so the two nodes cannot work together:\n" + "{reason}",
+            "give all nodes the same node list. In that list, use the source IP address of each"
+                    + " node's outgoing connections. Or set the same pharos.cluster.secret on all"
+                    + " nodes"),
     ENTRY_REFUSED(
-            "entry-refused",
             UNREACHABLE,
             OBSERVER,
-            new Phrase(
-                    "{place} is unreachable, so the cluster has to work without it:\n"
-                            + "nothing listens on its peer port (connection refused)"),
-            new Phrase(
-                    "start that node.\n"
-                            + "If the node no longer exists or its entry is wrong, correct the node"
-                            + " list"
-                            + " on all nodes. By default, the peer port is the listed HTTP port"
-                            + " minus"
-                            + " 1000")),
+            "{place} is unreachable, so the cluster has to work without it:\n"
+                    + "nothing listens on its peer port (connection refused)",
+            "start that node.\n"
+                    + "If the node no longer exists or its entry is wrong, correct the node list"
+                    + " on all nodes. By default, the peer port is the listed HTTP port minus"
+                    + " 1000"),
     ENTRY_SILENT(
-            "entry-silent",
             UNREACHABLE,
             OBSERVER,
-            new Phrase(
-                    "{place} is unreachable, so the cluster has to work without it:\n"
-                            + "its peer port does not respond"),
-            new Phrase(
-                    "check that the node and its machine are running, and that no firewall blocks"
-                            + " the"
-                            + " peer port (by default the HTTP port minus 1000).\n"
-                            + "If the port accepts connections, then the node is paused or another"
-                            + " program uses the port. In that case, run `pharos doctor` on that"
-                            + " machine")),
+            "{place} is unreachable, so the cluster has to work without it:\n"
+                    + "its peer port does not respond",
+            "check that the node and its machine are running, and that no firewall blocks the"
+                    + " peer port (by default the HTTP port minus 1000).\n"
+                    + "If the port accepts connections, then the node is paused or another program"
+                    + " uses the port. In that case, run `pharos doctor` on that machine"),
     ENTRY_UNRESOLVED(
-            "entry-unresolved",
             UNREACHABLE,
             OBSERVER,
-            new Phrase(
-                    "{place} is unreachable, so the cluster has to work without it:\n"
-                            + "its host name cannot be resolved"),
-            new Phrase(
-                    "correct the host name in the node list on all nodes, or add it to DNS or"
-                            + " /etc/hosts")),
+            "{place} is unreachable, so the cluster has to work without it:\n"
+                    + "its host name cannot be resolved",
+            "correct the host name in the node list on all nodes, or add it to DNS or /etc/hosts"),
     ENTRY_NOT_A_NODE(
-            "entry-not-a-node",
             UNREACHABLE,
             OBSERVER,
-            new Phrase(
-                    "a program other than Pharos answers on the peer port of {place}, so the"
-                            + " cluster has"
-                            + " to work without that node:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "check that the node list gives the node's HTTP port; the peer port is that"
-                            + " port"
-                            + " minus 1000. If the list is correct, stop the other program and"
-                            + " start the"
-                            + " node")),
+            "a program other than Pharos answers on the peer port of {place}, so the cluster has"
+                    + " to work without that node:\n"
+                    + "{reason}",
+            "check that the node list gives the node's HTTP port; the peer port is that port"
+                    + " minus 1000. If the list is correct, stop the other program and start the"
+                    + " node"),
     ENTRY_FAILED(
-            "entry-failed",
             UNREACHABLE,
             OBSERVER,
-            new Phrase(
-                    "{place} is unreachable, so the cluster has to work without it:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "run `pharos doctor` on that node, and compare the TLS settings of both"
-                            + " nodes")),
+            "{place} is unreachable, so the cluster has to work without it:\n" + "{reason}",
+            "run `pharos doctor` on that node, and compare the TLS settings of both nodes"),
     NETWORK_SLOW(
-            "network-slow",
             UNREACHABLE,
             CLUSTER,
-            new Phrase(
-                    "the network between the nodes {place} is slow or keeps breaking, so writes may"
-                            + " be"
-                            + " delayed or refused"),
-            new Phrase(
-                    "check the network between these nodes for packet loss and for a lack of"
-                            + " bandwidth.\n"
-                            + "If several of these findings name the same node, begin with that"
-                            + " node")),
+            "the network between the nodes {place} is slow or keeps breaking, so writes may be"
+                    + " delayed or refused",
+            "check the network between these nodes for packet loss and for a lack of"
+                    + " bandwidth.\n"
+                    + "If several of these findings name the same node, begin with that node"),
     WRONG_SECRET(
-            "wrong-secret",
             UNREACHABLE,
             OBSERVER,
-            new Phrase(
-                    "{place} and this node have different secrets, so they cannot work together:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "run `pharos cluster token` on a node that works in the cluster. Set the"
-                            + " printed"
-                            + " secret as pharos.cluster.secret on every node that has another"
-                            + " secret or"
-                            + " none, and restart those nodes.\n"
-                            + "If the command says that it has generated a new secret, set that"
-                            + " secret on"
-                            + " all nodes")),
+            "{place} and this node have different secrets, so they cannot work together:\n"
+                    + "{reason}",
+            "run `pharos cluster token` on a node that works in the cluster. Set the printed"
+                    + " secret as pharos.cluster.secret on every node that has another secret or"
+                    + " none, and restart those nodes.\n"
+                    + "If the command says that it has generated a new secret, set that secret on"
+                    + " all nodes"),
     VERSION_CANNOT_JOIN(
-            "version-cannot-join",
             UNREACHABLE,
             OBSERVER,
-            new Phrase(
-                    "{place} runs a release that is incompatible with this node, so they cannot"
-                            + " work"
-                            + " together:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "install the same release on both nodes. `pharos --version` shows the installed"
-                            + " release")),
+            "{place} runs a release that is incompatible with this node, so they cannot work"
+                    + " together:\n"
+                    + "{reason}",
+            "install the same release on both nodes. `pharos --version` shows the installed"
+                    + " release"),
     OTHER_CLUSTER(
-            "other-cluster",
             UNREACHABLE,
             CLUSTER,
-            new Phrase(
-                    "{place} belongs to another cluster, so it cannot work with the other nodes:\n"
-                            + "the data folder of {place} belongs to the cluster {odd}, but the"
-                            + " data of"
-                            + " {others} belongs to the cluster {usual}"),
-            new Phrase(
-                    "if {usual} is the correct cluster, stop {place}, move its data folder"
-                            + " elsewhere,"
-                            + " and start the node again. The node then joins the cluster and"
-                            + " receives"
-                            + " the data. Otherwise, remove the nodes of the wrong cluster from the"
-                            + " node"
-                            + " list")),
+            "{place} belongs to another cluster, so it cannot work with the other nodes:\n"
+                    + "the data folder of {place} belongs to the cluster {odd}, but the data of"
+                    + " {others} belongs to the cluster {usual}",
+            "if {usual} is the correct cluster, stop {place}, move its data folder elsewhere, and"
+                    + " start the node again. The node then joins the cluster and receives the"
+                    + " data. Otherwise, remove the nodes of the wrong cluster from the node list"),
     CLUSTERS_MIXED(
             "other-cluster",
             UNREACHABLE,
             CLUSTER,
-            new Phrase(
-                    "the listed nodes belong to different clusters, so this node joins none of"
-                            + " them:\n"
-                            + "{memberships}"),
-            new Phrase(
-                    "clusters cannot be merged. Keep the nodes of one cluster in the node list, and"
-                            + " start the other nodes with empty data folders")),
+            "the listed nodes belong to different clusters, so this node joins none of them:\n"
+                    + "{memberships}",
+            "clusters cannot be merged. Keep the nodes of one cluster in the node list, and start"
+                    + " the other nodes with empty data folders"),
     DATA_CONFLICT(
-            "data-conflict",
             UNREACHABLE,
             CLUSTER,
-            new Phrase(
-                    "several nodes have their own data, so they cannot form one cluster:\n"
-                            + "this node ({place}) already has its own data, and {others}"),
-            new Phrase(
-                    "decide which data you want to keep. Then empty the data folders of the nodes"
-                            + " with"
-                            + " unwanted data, and restart those nodes.\n"
-                            + "To start from a backup, restore it on the first node of the"
-                            + " cluster")),
+            "several nodes have their own data, so they cannot form one cluster:\n"
+                    + "this node ({place}) already has its own data, and {others}",
+            "decide which data you want to keep. Then empty the data folders of the nodes with"
+                    + " unwanted data, and restart those nodes.\n"
+                    + "To start from a backup, restore it on the first node of the cluster"),
     FOLDER_COPIED(
-            "folder-copied",
             UNREACHABLE,
             OBSERVER,
-            new Phrase(
-                    "two nodes have the same node id, so only one of them can be a member:\n"
-                            + "the node at {place} has the same node id ({id}) as {other}, so one"
-                            + " of them"
-                            + " runs on a copy of the other node's data folder"),
-            new Phrase(
-                    "empty the data folder of the node that runs on the copy (the newer node), and"
-                            + " restart that node")),
+            "two nodes have the same node id, so only one of them can be a member:\n"
+                    + "the node at {place} has the same node id ({id}) as {other}, so one of them"
+                    + " runs on a copy of the other node's data folder",
+            "empty the data folder of the node that runs on the copy (the newer node), and"
+                    + " restart that node"),
     EVEN_MEMBERS(
-            "even-members",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "the cluster has {count} members, so it tolerates no more failures than a"
-                            + " cluster of"
-                            + " {fewer}"),
-            new Phrase(
-                    "use an odd number of members. Either add a node to the node list on all nodes"
-                            + " and"
-                            + " start it, or remove a node")),
+            "the cluster has {count} members, so it tolerates no more failures than a cluster of"
+                    + " {fewer}",
+            "use an odd number of members. Either add a node to the node list on all nodes and"
+                    + " start it, or remove a node"),
     REPEATED_ELECTIONS(
-            "repeated-elections",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "there were {count} or more leader elections within {minutes} minutes, so"
-                            + " writes"
-                            + " were interrupted repeatedly"),
-            new Phrase(
-                    "check for packet loss between the nodes, and for nodes that are short of CPU"
-                            + " or"
-                            + " memory. If you transferred the leadership yourself, ignore this"
-                            + " finding")),
+            "there were {count} or more leader elections within {minutes} minutes, so writes were"
+                    + " interrupted repeatedly",
+            "check for packet loss between the nodes, and for nodes that are short of CPU or"
+                    + " memory. If you transferred the leadership yourself, ignore this finding"),
     CLOCK_OFF(
-            "clock-off",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "the clock of {place} differs from the time on {others} by about {minutes} min,"
-                            + " so"
-                            + " logins may expire too early or too late.\n"
-                            + "Recorded times are wrong too"),
-            new Phrase("synchronize the clocks of the machines with NTP; no restart is needed")),
+            "the clock of {place} differs from the time on {others} by about {minutes} min, so"
+                    + " logins may expire too early or too late.\n"
+                    + "Recorded times are wrong too",
+            "synchronize the clocks of the machines with NTP; no restart is needed"),
     RELEASE_TOO_EARLY(
             "version-cannot-join",
             UNREACHABLE,
             CLUSTER,
-            new Phrase(
-                    "{place} cannot join because it runs an earlier release, which cannot read the"
-                            + " data"
-                            + " of this cluster"),
-            new Phrase("upgrade that node")),
+            "{place} cannot join because it runs an earlier release, which cannot read the data"
+                    + " of this cluster",
+            "upgrade that node"),
     REPLACEMENT_AWAITED(
             "removal-waits",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "{place} stays a member, because its replacement {nodes} has not joined the"
-                            + " cluster"
-                            + " yet"),
-            new Phrase("start the new node, or remove it from the node list on all nodes")),
+            "{place} stays a member, because its replacement {nodes} has not joined the cluster"
+                    + " yet",
+            "start the new node, or remove it from the node list on all nodes"),
     MAJORITY_AWAITED(
             "removal-waits",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "{place} stays a member, because no majority of the remaining members is"
-                            + " running"),
-            new Phrase("start the members that are down")),
+            "{place} stays a member, because no majority of the remaining members is running",
+            "start the members that are down"),
     NODE_REMOVED(
-            "node-removed",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "node {place} was removed from the cluster {cluster}, so it serves no clients"),
-            new Phrase(
-                    "use another node, and stop the removed node. To bring it back into the"
-                            + " cluster, add"
-                            + " {entry} to the node list on all nodes")),
+            "node {place} was removed from the cluster {cluster}, so it serves no clients",
+            "use another node, and stop the removed node. To bring it back into the cluster, add"
+                    + " {entry} to the node list on all nodes"),
     NODE_DRAINING(
-            "node-draining",
             WARNING,
             CLUSTER,
-            new Phrase("node {place} is drained, so it sends its clients to other nodes"),
-            new Phrase(
-                    "use another node. To end the drain, run `pharos drain --undo` on the drained"
-                            + " node,"
-                            + " or restart it")),
+            "node {place} is drained, so it sends its clients to other nodes",
+            "use another node. To end the drain, run `pharos drain --undo` on the drained node,"
+                    + " or restart it"),
     NODE_IN_TROUBLE(
-            "node-in-trouble",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "node {place} has a problem, so its clients may get errors or outdated data:\n"
-                            + "{trouble}"),
-            new Phrase("run `pharos doctor` on that node")),
+            "node {place} has a problem, so its clients may get errors or outdated data:\n"
+                    + "{trouble}",
+            "run `pharos doctor` on that node"),
 
     // Reasons why there is no leader. These texts also appear in 503 responses.
     NOT_FOUNDED(
-            "not-founded",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "the nodes have not formed a cluster, so writes that need a leader are"
-                            + " refused:\n"
-                            + "the cluster is not founded yet: {here} of {all} nodes are up, and it"
-                            + " is"
-                            + " waiting for {missing}"),
-            new Phrase(
-                    "start the missing nodes. To found the cluster without them, remove them from"
-                            + " the"
-                            + " node list on all nodes, or run `pharos cluster form --without"
-                            + " {entries}`")),
+            "the nodes have not formed a cluster, so writes that need a leader are refused:\n"
+                    + "the cluster is not founded yet: {here} of {all} nodes are up, and it is"
+                    + " waiting for {missing}",
+            "start the missing nodes. To found the cluster without them, remove them from the"
+                    + " node list on all nodes, or run `pharos cluster form --without {entries}`"),
     FOUNDING_BLOCKED(
             "not-founded",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "the nodes have not formed a cluster, so writes that need a leader are"
-                            + " refused:\n"
-                            + "the cluster is not founded yet: {here} of {all} nodes are up, and it"
-                            + " is"
-                            + " waiting for {missing}"),
-            new Phrase("{remedies}")),
+            "the nodes have not formed a cluster, so writes that need a leader are refused:\n"
+                    + "the cluster is not founded yet: {here} of {all} nodes are up, and it is"
+                    + " waiting for {missing}",
+            "{remedies}"),
     LIST_INCOMPLETE(
             "not-founded",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "the nodes have not formed a cluster, so writes that need a leader are"
-                            + " refused:\n"
-                            + "the node list may be incomplete: {reason}"),
-            new Phrase(
-                    "wait until the DNS name resolves to more addresses, or set pharos.cluster.size"
-                            + " to"
-                            + " the number of nodes")),
+            "the nodes have not formed a cluster, so writes that need a leader are refused:\n"
+                    + "the node list may be incomplete: {reason}",
+            "wait until the DNS name resolves to more addresses, or set pharos.cluster.size to"
+                    + " the number of nodes"),
     NAME_SETTLES(
             "not-founded",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "the nodes have not formed a cluster, so writes that need a leader are"
-                            + " refused:\n"
-                            + "the DNS name resolves to {addresses}, and all of these nodes are up."
-                            + " {founder} will found the cluster once the addresses have been"
-                            + " stable for"
-                            + " {seconds} s"),
-            new Phrase("wait until the cluster is founded")),
+            "the nodes have not formed a cluster, so writes that need a leader are refused:\n"
+                    + "the DNS name resolves to {addresses}, and all of these nodes are up."
+                    + " {founder} will found the cluster once the addresses have been stable for"
+                    + " {seconds} s",
+            "wait until the cluster is founded"),
     LEADER_EXPECTED(
             "no-leader",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "there is no leader at the moment, so writes that need a leader are refused:\n"
-                            + "{step}"),
-            new Phrase("try again in a moment")),
+            "there is no leader at the moment, so writes that need a leader are refused:\n"
+                    + "{step}",
+            "try again in a moment"),
     NOT_TAKING_PART(
             "no-leader",
             NO_WRITES,
             MACHINE,
-            new Phrase(
-                    "this node does not take part in the cluster, so it refuses writes that need a"
-                            + " leader:\n"
-                            + "{reason}"),
-            new Phrase("restart this node")),
+            "this node does not take part in the cluster, so it refuses writes that need a"
+                    + " leader:\n"
+                    + "{reason}",
+            "restart this node"),
     NOT_ADDED(
             "no-leader",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "this node is not a member yet, so it refuses writes that need a leader:\n"
-                            + "this node is waiting to be added to the cluster {cluster}"),
-            new Phrase(
-                    "add {address} to the node list of any member. If a member already lists this"
-                            + " node,"
-                            + " try again in a moment")),
+            "this node is not a member yet, so it refuses writes that need a leader:\n"
+                    + "this node is waiting to be added to the cluster {cluster}",
+            "add {address} to the node list of any member. If a member already lists this node,"
+                    + " try again in a moment"),
     NOBODY_ADDS(
             "no-leader",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "this node is not a member yet, so it refuses writes that need a leader:\n"
-                            + "this node is waiting to be added to the cluster {cluster}, but that"
-                            + " cluster has no leader"),
-            new Phrase(
-                    "run `pharos doctor` on the member {member} to see why the cluster has no"
-                            + " leader")),
+            "this node is not a member yet, so it refuses writes that need a leader:\n"
+                    + "this node is waiting to be added to the cluster {cluster}, but that cluster"
+                    + " has no leader",
+            "run `pharos doctor` on the member {member} to see why the cluster has no leader"),
     LEADER_UNREACHED(
             "no-leader",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "this node has no leader, so it refuses writes that need a leader:\n"
-                            + "this node cannot reach the leader, although other nodes can:"
-                            + " {leader};"
-                            + " {count}"),
-            new Phrase(
-                    "use another node, or try again in a moment. If the problem persists, repair"
-                            + " the"
-                            + " network between this node and the leader")),
+            "this node has no leader, so it refuses writes that need a leader:\n"
+                    + "this node cannot reach the leader, although other nodes can: {leader};"
+                    + " {count}",
+            "use another node, or try again in a moment. If the problem persists, repair the"
+                    + " network between this node and the leader"),
     NO_MAJORITY(
-            "no-majority",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "{down} of {all} members {down:is|are} unreachable, so {data} cannot be"
-                            + " changed:\n"
-                            + "{missing}; {count}"),
-            new Phrase(
-                    "start the missing nodes, or repair the network between them.\n"
-                            + "Until then, data may be out of date, and persistent instances keep"
-                            + " their"
-                            + " last known health. If most nodes are permanently lost, rebuild the"
-                            + " cluster"
-                            + " from the remaining node that has applied the most log entries. (1)"
-                            + " Stop"
-                            + " all nodes. (2) On that node, run `pharos backup last.backup` and"
-                            + " `pharos"
-                            + " restore last.backup --force --keep-database`. (3) Put any new"
-                            + " addresses"
-                            + " into the node list on all nodes. (4) Start that node, and then"
-                            + " start the"
-                            + " other nodes with empty data folders. Never start the lost machines"
-                            + " with"
-                            + " their old data")),
+            "{down} of {all} members {down:is|are} unreachable, so {data} cannot be changed:\n"
+                    + "{missing}; {count}",
+            "start the missing nodes, or repair the network between them.\n"
+                    + "Until then, data may be out of date, and persistent instances keep their"
+                    + " last known health. If most nodes are permanently lost, rebuild the cluster"
+                    + " from the remaining node that has applied the most log entries. (1) Stop"
+                    + " all nodes. (2) On that node, run `pharos backup last.backup` and `pharos"
+                    + " restore last.backup --force --keep-database`. (3) Put any new addresses"
+                    + " into the node list on all nodes. (4) Start that node, and then start the"
+                    + " other nodes with empty data folders. Never start the lost machines with"
+                    + " their old data"),
     MAJORITY_BLOCKED(
             "no-majority",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "this node cannot work with a majority of the members, so writes that need a"
-                            + " leader"
-                            + " are refused:\n"
-                            + "{missing}; {count}"),
-            new Phrase("{remedies}")),
+            "this node cannot work with a majority of the members, so writes that need a leader"
+                    + " are refused:\n"
+                    + "{missing}; {count}",
+            "{remedies}"),
     MAJORITY_WIPED(
-            "majority-wiped",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "most members have lost their data, so writes that need a leader are refused:\n"
-                            + "{missing}; {count}"),
-            new Phrase(
-                    "restore the data folders of these nodes, and restart them.\n"
-                            + "If the folders are lost, rebuild the cluster from this node. (1)"
-                            + " Stop all"
-                            + " nodes. (2) On this node, run `pharos backup last.backup` and"
-                            + " `pharos"
-                            + " restore last.backup --force --keep-database`. (3) Empty the data"
-                            + " folders"
-                            + " of the other nodes. (4) Start all nodes")),
+            "most members have lost their data, so writes that need a leader are refused:\n"
+                    + "{missing}; {count}",
+            "restore the data folders of these nodes, and restart them.\n"
+                    + "If the folders are lost, rebuild the cluster from this node. (1) Stop all"
+                    + " nodes. (2) On this node, run `pharos backup last.backup` and `pharos"
+                    + " restore last.backup --force --keep-database`. (3) Empty the data folders"
+                    + " of the other nodes. (4) Start all nodes"),
 
     // Problems that clients have with the ports of a node.
     HTTP_UNREACHABLE(
-            "http-unreachable",
             UNREACHABLE,
             CLUSTER,
-            new Phrase(
-                    "no node answers over HTTP at {place}, so clients cannot use this address:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "check the address, start the node, or open this port in any firewall or proxy"
-                            + " in"
-                            + " front of the node")),
+            "no node answers over HTTP at {place}, so clients cannot use this address:\n"
+                    + "{reason}",
+            "check the address, start the node, or open this port in any firewall or proxy in"
+                    + " front of the node"),
     HTTP_BROKEN(
             "http-unreachable",
             UNREACHABLE,
             CLUSTER,
-            new Phrase(
-                    "{place} accepts connections but does not answer HTTP requests, so clients"
-                            + " cannot"
-                            + " use this address:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "if the node uses TLS, put https:// before the address and pass --cacert FILE."
-                            + " If it"
-                            + " also requires a client certificate, pass --cert FILE and --key"
-                            + " FILE. If"
-                            + " it does not use TLS, check that this is the HTTP port of a running"
-                            + " node")),
+            "{place} accepts connections but does not answer HTTP requests, so clients cannot use"
+                    + " this address:\n"
+                    + "{reason}",
+            "if the node uses TLS, put https:// before the address and pass --cacert FILE. If it"
+                    + " also requires a client certificate, pass --cert FILE and --key FILE. If it"
+                    + " does not use TLS, check that this is the HTTP port of a running node"),
     GRPC_UNREACHABLE(
-            "grpc-unreachable",
             UNREACHABLE,
             CLUSTER,
-            new Phrase(
-                    "no node answers over gRPC at {place}, so 2.x and 3.x clients cannot connect:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "open this port in firewalls and containers, in addition to the HTTP port."
-                            + " Configure"
-                            + " proxies to forward it as plain TCP (see deploy/nginx.conf)")),
+            "no node answers over gRPC at {place}, so 2.x and 3.x clients cannot connect:\n"
+                    + "{reason}",
+            "open this port in firewalls and containers, in addition to the HTTP port. Configure"
+                    + " proxies to forward it as plain TCP (see deploy/nginx.conf)"),
     MEMBER_GRPC_UNREACHABLE(
-            "member-grpc-unreachable",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "the gRPC port {port} of {place} cannot be reached from {members}, so clients"
-                            + " of"
-                            + " Nacos 2 and 3 may be unable to connect"),
-            new Phrase(
-                    "open port {port} in the firewall of {place}, or publish the port from its"
-                            + " container. Both clients and the other members must be able to reach"
-                            + " it")),
+            "the gRPC port {port} of {place} cannot be reached from {members}, so clients of"
+                    + " Nacos 2 and 3 may be unable to connect",
+            "open port {port} in the firewall of {place}, or publish the port from its container."
+                    + " Both clients and the other members must be able to reach it"),
 
     // Security problems.
     CERTIFICATE_NOT_YET_VALID(
             "certificate-expires",
             BROKEN,
             MACHINE,
-            new Phrase("the certificate is not valid before {time}, so clients reject it"),
-            new Phrase("replace the file with a new certificate. No restart is needed")),
+            "the certificate is not valid before {time}, so clients reject it",
+            "replace the file with a new certificate. No restart is needed"),
     CERTIFICATE_EXPIRES(
-            "certificate-expires",
             WARNING,
             MACHINE,
-            new Phrase("the certificate expires on {day}, so clients will reject it from then on"),
-            new Phrase("replace the file with a new certificate. No restart is needed")),
+            "the certificate expires on {day}, so clients will reject it from then on",
+            "replace the file with a new certificate. No restart is needed"),
     CERTIFICATE_EXPIRED(
             "certificate-expires",
             BROKEN,
             MACHINE,
-            new Phrase("the certificate expired at {time}, so clients reject it"),
-            new Phrase("replace the file with a new certificate. No restart is needed")),
+            "the certificate expired at {time}, so clients reject it",
+            "replace the file with a new certificate. No restart is needed"),
     CERTIFICATE_UNUSABLE(
-            "certificate-unusable",
             BROKEN,
             MACHINE,
-            new Phrase(
-                    "the certificate cannot be loaded, so the node cannot renew it or restart:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "correct the file.\n"
-                            + "The node uses the previous certificate until you save the corrected"
-                            + " file,"
-                            + " and needs no restart")),
+            "the certificate cannot be loaded, so the node cannot renew it or restart:\n"
+                    + "{reason}",
+            "correct the file.\n"
+                    + "The node uses the previous certificate until you save the corrected file,"
+                    + " and needs no restart"),
     PLAIN_TEXT_ACCEPTED(
-            "plain-text-accepted",
             WARNING,
             MACHINE,
-            new Phrase(
-                    "TLS is on, but unencrypted connections are still accepted, so their traffic"
-                            + " can be"
-                            + " read in the network"),
-            new Phrase("once all connections use TLS, set {key}=false")),
+            "TLS is on, but unencrypted connections are still accepted, so their traffic can be"
+                    + " read in the network",
+            "once all connections use TLS, set {key}=false"),
     PLAIN_TEXT_WITHOUT_CERTIFICATE(
             "plain-text-accepted",
             WARNING,
             MACHINE,
-            new Phrase(
-                    "TLS is on, but unencrypted connections are still accepted, so a client can"
-                            + " connect"
-                            + " with no client certificate"),
-            new Phrase("once all connections use TLS, set {key}=false")),
+            "TLS is on, but unencrypted connections are still accepted, so a client can connect"
+                    + " with no client certificate",
+            "once all connections use TLS, set {key}=false"),
     PEER_PORT_OPEN(
-            "peer-port-open",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "pharos.cluster.secret is not set, so the peer port accepts any process as a"
-                            + " node if"
-                            + " it connects from this machine or from an address in the node list"),
-            new Phrase(
-                    "set the same pharos.cluster.secret on all nodes, and restart them. `pharos"
-                            + " cluster"
-                            + " token` prints a line with a secret that you can use")),
+            "pharos.cluster.secret is not set, so the peer port accepts any process as a node if"
+                    + " it connects from this machine or from an address in the node list",
+            "set the same pharos.cluster.secret on all nodes, and restart them. `pharos cluster"
+                    + " token` prints a line with a secret that you can use"),
     LOGINS_UNDECIDED(
-            "logins-undecided",
             INSECURE,
             OBSERVER,
-            new Phrase(
-                    "nacos.core.auth.enabled is not set, so clients need no login, although Nacos"
-                            + " 3.3"
-                            + " requires a login by default.\n"
-                            + "This node seems to replace a Nacos, because Pharos has found"
-                            + " {place}"),
-            new Phrase(
-                    "set nacos.core.auth.enabled to true to require logins, or to false to serve"
-                            + " clients"
-                            + " without a login.\n"
-                            + "In a container, use the variable NACOS_AUTH_ENABLE. Set the same"
-                            + " value on all"
-                            + " nodes, and restart them")),
+            "nacos.core.auth.enabled is not set, so clients need no login, although Nacos 3.3"
+                    + " requires a login by default.\n"
+                    + "This node seems to replace a Nacos, because Pharos has found {place}",
+            "set nacos.core.auth.enabled to true to require logins, or to false to serve clients"
+                    + " without a login.\n"
+                    + "In a container, use the variable NACOS_AUTH_ENABLE. Set the same value on"
+                    + " all nodes, and restart them"),
     DEFAULT_PASSWORD(
-            "default-password",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "this account was not imported from the database, because it still has the"
-                            + " default"
-                            + " password of Nacos"),
-            new Phrase(
-                    "run `{command}` to set a new password, both in Pharos and in the database")),
+            "this account was not imported from the database, because it still has the default"
+                    + " password of Nacos",
+            "run `{command}` to set a new password, both in Pharos and in the database"),
     NO_ADMINISTRATOR(
-            "no-administrator",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "no user has the role ROLE_ADMIN, so nobody can manage accounts in the"
-                            + " console.\n"
-                            + "The existing user nacos keeps its password and its permissions"),
-            new Phrase("run `pharos user add {name} --admin` to create an administrator")),
+            "no user has the role ROLE_ADMIN, so nobody can manage accounts in the console.\n"
+                    + "The existing user nacos keeps its password and its permissions",
+            "run `pharos user add {name} --admin` to create an administrator"),
     LDAP_UNAVAILABLE(
-            "ldap-unavailable",
             BROKEN,
             OBSERVER,
-            new Phrase(
-                    "the last login through this LDAP server failed, so LDAP users may be unable to"
-                            + " log"
-                            + " in:\n"
-                            + "{cause}"),
-            new Phrase(
-                    "check the LDAP server, its certificate and the settings"
-                            + " nacos.core.auth.ldap.*.\n"
-                            + "This finding disappears as soon as the server answers a login"
-                            + " again")),
+            "the last login through this LDAP server failed, so LDAP users may be unable to log"
+                    + " in:\n"
+                    + "{cause}",
+            "check the LDAP server, its certificate and the settings nacos.core.auth.ldap.*.\n"
+                    + "This finding disappears as soon as the server answers a login again"),
     LDAP_IN_CLEAR(
-            "ldap-in-clear",
             WARNING,
             OBSERVER,
-            new Phrase(
-                    "passwords are sent to this LDAP server without encryption, so they can be read"
-                            + " in"
-                            + " the network"),
-            new Phrase("use ldaps://, or set pharos.auth.ldap.start-tls=true")),
+            "passwords are sent to this LDAP server without encryption, so they can be read in"
+                    + " the network",
+            "use ldaps://, or set pharos.auth.ldap.start-tls=true"),
     LDAP_GROUP_MISSING(
-            "ldap-group-missing",
             BROKEN,
             OBSERVER,
-            new Phrase(
-                    "this group was not found in the LDAP directory, so nobody gets the role {role}"
-                            + " from"
-                            + " it"),
-            new Phrase(
-                    "correct pharos.auth.ldap.roles, or allow the LDAP search account to read the"
-                            + " group")),
+            "this group was not found in the LDAP directory, so nobody gets the role {role} from"
+                    + " it",
+            "correct pharos.auth.ldap.roles, or allow the LDAP search account to read the group"),
     TOKEN_EXPIRES(
-            "token-expires",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "the API token {place} is in use, and its expiry time is {time}, so its clients"
-                            + " are"
-                            + " refused from then on"),
-            new Phrase(
-                    "create a new token with `pharos token create`, and give it to the clients."
-                            + " Then run"
-                            + " `pharos token revoke {place}`")),
+            "the API token {place} is in use, and its expiry time is {time}, so its clients are"
+                    + " refused from then on",
+            "create a new token with `pharos token create`, and give it to the clients. Then run"
+                    + " `pharos token revoke {place}`"),
     SSO_INCOMPLETE(
-            "sso-incomplete",
             BROKEN,
             OBSERVER,
-            new Phrase(
-                    "single sign-on is off, because the setting {setting} is missing or invalid"),
-            new Phrase(
-                    "set the client id and the issuer, and restart the node. The issuer is an"
-                            + " address"
-                            + " that begins with https:// or http://")),
+            "single sign-on is off, because the setting {setting} is missing or invalid",
+            "set the client id and the issuer, and restart the node. The issuer is an address"
+                    + " that begins with https:// or http://"),
     SSO_UNREACHABLE(
-            "sso-unreachable",
             BROKEN,
             OBSERVER,
-            new Phrase(
-                    "this node gets no usable answer from the identity provider, so nobody can sign"
-                            + " in"
-                            + " through the provider:\n"
-                            + "the request to {address} has failed ({reason}). Local accounts, API"
-                            + " tokens"
-                            + " and existing sessions keep working"),
-            new Phrase(
-                    "check the provider and the setting nacos.core.auth.plugin.oidc.issuer-uri. If"
-                            + " the"
-                            + " provider has a certificate from a private CA, set"
-                            + " pharos.auth.oidc.trust-certificate")),
+            "this node gets no usable answer from the identity provider, so nobody can sign in"
+                    + " through the provider:\n"
+                    + "the request to {address} has failed ({reason}). Local accounts, API tokens"
+                    + " and existing sessions keep working",
+            "check the provider and the setting nacos.core.auth.plugin.oidc.issuer-uri. If the"
+                    + " provider has a certificate from a private CA, set"
+                    + " pharos.auth.oidc.trust-certificate"),
     SSO_WRONG_ISSUER(
-            "sso-wrong-issuer",
             BROKEN,
             OBSERVER,
-            new Phrase(
-                    "the issuer {issuer} cannot be used, so nobody can sign in through the"
-                            + " provider:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "set nacos.core.auth.plugin.oidc.issuer-uri to the field 'issuer' of the"
-                            + " provider's"
-                            + " OpenID configuration, and restart the node")),
+            "the issuer {issuer} cannot be used, so nobody can sign in through the provider:\n"
+                    + "{reason}",
+            "set nacos.core.auth.plugin.oidc.issuer-uri to the field 'issuer' of the provider's"
+                    + " OpenID configuration, and restart the node"),
     SSO_CLIENT_REFUSED(
-            "sso-client-refused",
             BROKEN,
             OBSERVER,
-            new Phrase(
-                    "the identity provider refuses the client id {client} or its secret, so nobody"
-                            + " can"
-                            + " sign in through the provider:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "correct nacos.core.auth.plugin.oidc.client-id and"
-                            + " nacos.core.auth.plugin.oidc.client-secret, and restart the node")),
+            "the identity provider refuses the client id {client} or its secret, so nobody can"
+                    + " sign in through the provider:\n"
+                    + "{reason}",
+            "correct nacos.core.auth.plugin.oidc.client-id and"
+                    + " nacos.core.auth.plugin.oidc.client-secret, and restart the node"),
     SSO_REDIRECT_REFUSED(
-            "sso-redirect-refused",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "the identity provider has refused the redirect address of a login, so that"
-                            + " login"
-                            + " has failed"),
-            new Phrase(
-                    "register the redirect address for this client at the provider. It is the"
-                            + " console's"
-                            + " address in the browser, followed by v1/auth/oidc/callback")),
+            "the identity provider has refused the redirect address of a login, so that login has"
+                    + " failed",
+            "register the redirect address for this client at the provider. It is the console's"
+                    + " address in the browser, followed by v1/auth/oidc/callback"),
     SSO_CLOCK(
-            "sso-clock",
             BROKEN,
             OBSERVER,
-            new Phrase(
-                    "the clocks of this node and the identity provider differ by {seconds} seconds,"
-                            + " so"
-                            + " valid tokens may be refused"),
-            new Phrase("synchronize both clocks, for example with NTP")),
+            "the clocks of this node and the identity provider differ by {seconds} seconds, so"
+                    + " valid tokens may be refused",
+            "synchronize both clocks, for example with NTP"),
     SSO_CLAIM_MISSING(
-            "sso-claim-missing",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "the identity provider has sent no claim '{claim}', so the user has no role.\n"
-                            + "It has sent these claims: {claims}"),
-            new Phrase(
-                    "give the user a role at the provider, and let the provider add the roles to"
-                            + " its"
-                            + " tokens. If another claim has the roles, name it in"
-                            + " nacos.core.auth.plugin.oidc.roles-claim")),
+            "the identity provider has sent no claim '{claim}', so the user has no role.\n"
+                    + "It has sent these claims: {claims}",
+            "give the user a role at the provider, and let the provider add the roles to its"
+                    + " tokens. If another claim has the roles, name it in"
+                    + " nacos.core.auth.plugin.oidc.roles-claim"),
     SSO_CLAIM_UNREADABLE(
-            "sso-claim-unreadable",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "Pharos cannot read roles from the claim '{claim}' of the identity provider, so"
-                            + " the"
-                            + " user gets no role from that claim:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "let the provider send the roles as a list of names. If another claim has the"
-                            + " roles,"
-                            + " name it in nacos.core.auth.plugin.oidc.roles-claim")),
+            "Pharos cannot read roles from the claim '{claim}' of the identity provider, so the"
+                    + " user gets no role from that claim:\n"
+                    + "{reason}",
+            "let the provider send the roles as a list of names. If another claim has the roles,"
+                    + " name it in nacos.core.auth.plugin.oidc.roles-claim"),
     SSO_NO_RIGHTS(
-            "sso-no-rights",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "only {count} of {total} accounts from the identity provider have any rights,"
-                            + " so"
-                            + " other people can do nothing after they sign in.\n"
-                            + "By default, Nacos lets everybody from the provider read and write"
-                            + " all"
-                            + " namespaces. Pharos gives only the permissions of their roles"),
-            new Phrase(
-                    "let each team and application sign in once, and grant permissions to the roles"
-                            + " that"
-                            + " `pharos user list` then shows.\n"
-                            + "If some accounts should have no rights, list the wanted roles in"
-                            + " pharos.auth.oidc.roles")),
+            "only {count} of {total} accounts from the identity provider have any rights, so"
+                    + " other people can do nothing after they sign in.\n"
+                    + "By default, Nacos lets everybody from the provider read and write all"
+                    + " namespaces. Pharos gives only the permissions of their roles",
+            "let each team and application sign in once, and grant permissions to the roles that"
+                    + " `pharos user list` then shows.\n"
+                    + "If some accounts should have no rights, list the wanted roles in"
+                    + " pharos.auth.oidc.roles"),
     SSO_SETTING_IGNORED(
-            "sso-setting-ignored",
             WARNING,
             OBSERVER,
-            new Phrase(
-                    "Pharos ignores this setting, so it may refuse requests that Nacos accepts.\n"
-                            + "Pharos always checks the nonce and the audience, and asks no"
-                            + " external"
-                            + " service for rights"),
-            new Phrase(
-                    "grant the needed permissions to roles in Pharos, and let the provider add"
-                            + " Pharos'"
-                            + " client id to the audience of its tokens. Then remove the setting")),
+            "Pharos ignores this setting, so it may refuse requests that Nacos accepts.\n"
+                    + "Pharos always checks the nonce and the audience, and asks no external"
+                    + " service for rights",
+            "grant the needed permissions to roles in Pharos, and let the provider add Pharos'"
+                    + " client id to the audience of its tokens. Then remove the setting"),
     SSO_IN_CLEAR(
-            "sso-in-clear",
             WARNING,
             OBSERVER,
-            new Phrase(
-                    "the connection to the identity provider is not encrypted, so an attacker in"
-                            + " the"
-                            + " network could forge logins"),
-            new Phrase("use an https:// address in nacos.core.auth.plugin.oidc.issuer-uri")),
+            "the connection to the identity provider is not encrypted, so an attacker in the"
+                    + " network could forge logins",
+            "use an https:// address in nacos.core.auth.plugin.oidc.issuer-uri"),
     CIPHER_IN_CLEAR(
-            "cipher-in-clear",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "some configurations named cipher-* are stored unencrypted ({count}), so"
-                            + " anybody who"
-                            + " can read the storage can read them"),
-            new Phrase(
-                    "give the nodes a key file (pharos.encryption.key-file), and run `pharos"
-                            + " encryption"
-                            + " start`.\n"
-                            + "Or publish these configurations again from a client that has an"
-                            + " encryption"
-                            + " plugin. A plugin does not encrypt the former versions in the"
-                            + " history")),
+            "some configurations named cipher-* are stored unencrypted ({count}), so anybody who"
+                    + " can read the storage can read them",
+            "give the nodes a key file (pharos.encryption.key-file), and run `pharos encryption"
+                    + " start`.\n"
+                    + "Or publish these configurations again from a client that has an encryption"
+                    + " plugin. A plugin does not encrypt the former versions in the history"),
     CIPHER_UNREADABLE(
-            "cipher-unreadable",
             BROKEN,
             OBSERVER,
-            new Phrase(
-                    "this node cannot decrypt some configurations ({count}), so it answers requests"
-                            + " for"
-                            + " them with status 503"),
-            new Phrase(
-                    "read one of these configurations. The 503 response names the missing key. Add"
-                            + " that"
-                            + " key to the key file (pharos.encryption.key-file).\n"
-                            + "If the response says that the stored text is damaged, publish the"
-                            + " configuration again with curl or a client")),
+            "this node cannot decrypt some configurations ({count}), so it answers requests for"
+                    + " them with status 503",
+            "read one of these configurations. The 503 response names the missing key. Add that"
+                    + " key to the key file (pharos.encryption.key-file).\n"
+                    + "If the response says that the stored text is damaged, publish the"
+                    + " configuration again with curl or a client"),
     KEY_MISSING(
-            "key-missing",
             BROKEN,
             MACHINE,
-            new Phrase(
-                    "this node does not have the key {key}, so it cannot publish configurations"
-                            + " named"
-                            + " cipher-*"),
-            new Phrase("copy the key file from another node, and set {place} to its path")),
+            "this node does not have the key {key}, so it cannot publish configurations named"
+                    + " cipher-*",
+            "copy the key file from another node, and set {place} to its path"),
     KEY_FILE_UNREAD(
             "key-file-unusable",
             BROKEN,
             MACHINE,
-            new Phrase(
-                    "the key file cannot be used, so the node cannot read or publish encrypted"
-                            + " configurations:\n"
-                            + "{reason}"),
-            new Phrase("fix the key file; its path is in the setting {place}")),
+            "the key file cannot be used, so the node cannot read or publish encrypted"
+                    + " configurations:\n"
+                    + "{reason}",
+            "fix the key file; its path is in the setting {place}"),
     KEY_FILE_UNUSABLE(
-            "key-file-unusable",
             BROKEN,
             MACHINE,
-            new Phrase(
-                    "the key file cannot be used, so the node cannot decrypt configurations after"
-                            + " its"
-                            + " next start:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "fix the key file; its path is in the setting {place}.\n"
-                            + "The node has already loaded its keys, and can use them until it"
-                            + " stops")),
+            "the key file cannot be used, so the node cannot decrypt configurations after its"
+                    + " next start:\n"
+                    + "{reason}",
+            "fix the key file; its path is in the setting {place}.\n"
+                    + "The node has already loaded its keys, and can use them until it stops"),
 
     // Problems with gray releases, and with the protection and syntax check of namespaces.
     GRAY_OF_REMOVED(
             "gray-left-over",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "{name} was deleted without its gray release, so clients still get a gray"
-                            + " release of"
-                            + " it.\n"
-                            + "Configurations in this state: {count}"),
-            new Phrase(
-                    "stop the gray release with `pharos config gray {arguments} --stop`, or publish"
-                            + " the"
-                            + " configuration again.\n"
-                            + "`pharos config list` shows all gray releases of a namespace")),
+            "{name} was deleted without its gray release, so clients still get a gray release of"
+                    + " it.\n"
+                    + "Configurations in this state: {count}",
+            "stop the gray release with `pharos config gray {arguments} --stop`, or publish the"
+                    + " configuration again.\n"
+                    + "`pharos config list` shows all gray releases of a namespace"),
     GRAY_OF_CLOSED_REQUEST(
             "gray-left-over",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "the change request for {name} was rejected or withdrawn without stopping its"
-                            + " gray"
-                            + " release, so clients still get a gray release of it.\n"
-                            + "Configurations in this state: {count}"),
-            new Phrase(
-                    "stop the gray release with `pharos config gray {arguments} --stop`.\n"
-                            + "`pharos config list` shows all gray releases of a namespace")),
+            "the change request for {name} was rejected or withdrawn without stopping its gray"
+                    + " release, so clients still get a gray release of it.\n"
+                    + "Configurations in this state: {count}",
+            "stop the gray release with `pharos config gray {arguments} --stop`.\n"
+                    + "`pharos config list` shows all gray releases of a namespace"),
     PROTECTION_LOST(
-            "protection-lost",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "only the database says that the namespace {place} is protected, so the"
-                            + " namespace"
-                            + " stays protected and no role is exempt.\n"
-                            + "Either the data folders were lost, or an older backup or dump was"
-                            + " restored"),
-            new Phrase(
-                    "to keep the protection, run `pharos namespace protect {place}` with the exempt"
-                            + " roles that you want. To remove it, run `pharos namespace unprotect"
-                            + " {place}`")),
+            "only the database says that the namespace {place} is protected, so the namespace"
+                    + " stays protected and no role is exempt.\n"
+                    + "Either the data folders were lost, or an older backup or dump was restored",
+            "to keep the protection, run `pharos namespace protect {place}` with the exempt roles"
+                    + " that you want. To remove it, run `pharos namespace unprotect {place}`"),
     SYNTAX_CHECK_LOST(
-            "syntax-check-lost",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "only the database says that the syntax check is on for the namespace {place},"
-                            + " so"
-                            + " the check stays on.\n"
-                            + "Either the data folders were lost, or an older backup or dump was"
-                            + " restored"),
-            new Phrase(
-                    "to keep the check, run `pharos namespace check-syntax {place}`. To turn it"
-                            + " off, add"
-                            + " --off to that command")),
+            "only the database says that the syntax check is on for the namespace {place}, so the"
+                    + " check stays on.\n"
+                    + "Either the data folders were lost, or an older backup or dump was restored",
+            "to keep the check, run `pharos namespace check-syntax {place}`. To turn it off, add"
+                    + " --off to that command"),
     SAFEGUARD_NOT_STORED(
-            "safeguard-not-stored",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "the database cannot store which namespaces are protected or have a syntax"
-                            + " check, so"
-                            + " losing the data folders would lose these settings:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "allow the database account to create, read and write the table"
-                            + " pharos_safeguard."
-                            + " The statement that creates the table is in docs/database.md")),
+            "the database cannot store which namespaces are protected or have a syntax check, so"
+                    + " losing the data folders would lose these settings:\n"
+                    + "{reason}",
+            "allow the database account to create, read and write the table pharos_safeguard. The"
+                    + " statement that creates the table is in docs/database.md"),
 
     // Problems with stored configurations.
     CONFIG_TOO_LARGE(
-            "config-too-large",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "clients cannot read {name} over gRPC, because its message would exceed their"
-                            + " limit"
-                            + " of {limit}.\n"
-                            + "Configurations in this state: {count}"),
-            new Phrase("publish a smaller content, or split the configuration")),
+            "clients cannot read {name} over gRPC, because its message would exceed their limit"
+                    + " of {limit}.\n"
+                    + "Configurations in this state: {count}",
+            "publish a smaller content, or split the configuration"),
     ROW_UNREADABLE(
-            "row-unreadable",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "the row {row} of the table {place} is not valid UTF-8, so clients do not get"
-                            + " its"
-                            + " contents.\n"
-                            + "Rows in this state: {count}"),
-            new Phrase("convert the row to UTF-8 with SQL, or delete it")),
+            "the row {row} of the table {place} is not valid UTF-8, so clients do not get its"
+                    + " contents.\n"
+                    + "Rows in this state: {count}",
+            "convert the row to UTF-8 with SQL, or delete it"),
 
     ROWS_LEFT_OVER(
-            "rows-left-over",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "the table {place} has rows that Nacos 3.3 does not read, so they may belong to"
-                            + " deleted"
-                            + " configurations or stopped gray releases.\n"
-                            + "Pharos serves such a row unless its src_user is"
-                            + " nacos_namespace_migrate"),
-            new Phrase(
-                    "check the rows, and delete them with SQL: DELETE FROM {place} WHERE id IN"
-                            + " ({ids}).\n"
-                            + "To keep a configuration, set the tenant_id of its row to"
-                            + " 'public' instead. To"
-                            + " keep a gray release, start it again after you have deleted its"
-                            + " row")),
+            "the table {place} has rows that Nacos 3.3 does not read, so they may belong to"
+                    + " deleted configurations or stopped gray releases.\n"
+                    + "Pharos serves such a row unless its src_user is nacos_namespace_migrate",
+            "check the rows, and delete them with SQL: DELETE FROM {place} WHERE id IN"
+                    + " ({ids}).\n"
+                    + "To keep a configuration, set the tenant_id of its row to 'public' instead."
+                    + " To keep a gray release, start it again after you have deleted its row"),
     DERBY_UNREAD(
-            "derby-unread",
             BROKEN,
             MACHINE,
-            new Phrase(
-                    "Pharos cannot read the embedded database of Nacos in {place}, so clients do"
-                            + " not get"
-                            + " the configurations in it"),
-            new Phrase(
-                    "start Nacos on this data again, start Pharos with another data folder, and"
-                            + " copy the"
-                            + " data with `pharos migrate import` or a link.\n"
-                            + "If you have copied the data already, or do not need it, rename"
-                            + " or remove {place}"
-                            + " and restart the node")),
+            "Pharos cannot read the embedded database of Nacos in {place}, so clients do not get"
+                    + " the configurations in it",
+            "start Nacos on this data again, start Pharos with another data folder, and copy the"
+                    + " data with `pharos migrate import` or a link.\n"
+                    + "If you have copied the data already, or do not need it, rename or remove"
+                    + " {place} and restart the node"),
 
     // Problems with the database.
     STORE_NOT_SHARED(
             "store-differs",
             NO_WRITES,
             CLUSTER,
-            new Phrase(
-                    "node {place} does not use the store of the cluster, so it is not ready and"
-                            + " serves"
-                            + " no configurations:\n"
-                            + "it is configured for {own}, but the cluster keeps its configurations"
-                            + " in"
-                            + " {cluster}"),
-            new Phrase(
-                    "give {place} the database settings of the other members, and restart it.\n"
-                            + "If the cluster uses the data folder instead of a database, remove"
-                            + " the"
-                            + " database settings from that node, or set EMBEDDED_STORAGE=embedded"
-                            + " in its"
-                            + " container")),
+            "node {place} does not use the store of the cluster, so it is not ready and serves no"
+                    + " configurations:\n"
+                    + "it is configured for {own}, but the cluster keeps its configurations in"
+                    + " {cluster}",
+            "give {place} the database settings of the other members, and restart it.\n"
+                    + "If the cluster uses the data folder instead of a database, remove the"
+                    + " database settings from that node, or set EMBEDDED_STORAGE=embedded in its"
+                    + " container"),
     STORES_SPLIT(
             "store-differs",
             NO_WRITES,
             CLUSTER,
-            new Phrase(
-                    "two nodes use different stores, so clients get different answers from them:\n"
-                            + "{place} serves configurations from {theirs}, and {node} serves them"
-                            + " from"
-                            + " {ours}"),
-            new Phrase(
-                    "give all members the same database settings, and restart the members that you"
-                            + " changed")),
+            "two nodes use different stores, so clients get different answers from them:\n"
+                    + "{place} serves configurations from {theirs}, and {node} serves them from"
+                    + " {ours}",
+            "give all members the same database settings, and restart the members that you"
+                    + " changed"),
     STORE_MOVE_UNFINISHED(
-            "store-move-unfinished",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "the cluster is migrating to a database, so configuration changes are not"
-                            + " shared"
-                            + " with the members that still use the data folder: {nodes}"),
-            new Phrase(
-                    "add the database to the settings of these members, and restart them one by"
-                            + " one")),
+            "the cluster is migrating to a database, so configuration changes are not shared with"
+                    + " the members that still use the data folder: {nodes}",
+            "add the database to the settings of these members, and restart them one by one"),
     STORE_NOT_SWITCHED(
             "store-not-used",
             WARNING,
             MACHINE,
-            new Phrase(
-                    "{place} names a database, but this node has kept its configurations in its"
-                            + " data"
-                            + " folder until now, so it does not switch to the database"
-                            + " automatically"),
-            new Phrase(
-                    "to switch to the database, set SPRING_DATASOURCE_PLATFORM=mysql on each node."
-                            + " To"
-                            + " keep using the data folder, set EMBEDDED_STORAGE=embedded (see"
-                            + " docs/database.md)")),
+            "{place} names a database, but this node has kept its configurations in its data"
+                    + " folder until now, so it does not switch to the database automatically",
+            "to switch to the database, set SPRING_DATASOURCE_PLATFORM=mysql on each node. To"
+                    + " keep using the data folder, set EMBEDDED_STORAGE=embedded (see"
+                    + " docs/database.md)"),
     STORE_UNUSABLE(
             "store-not-used",
             BROKEN,
             MACHINE,
-            new Phrase(
-                    "the database settings cannot be used, so this node serves the configurations"
-                            + " in its"
-                            + " data folder instead:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "correct the database settings.\n"
-                            + "This node runs only because it already has configurations. A node"
-                            + " with an"
-                            + " empty data folder would not start with these settings")),
+            "the database settings cannot be used, so this node serves the configurations in its"
+                    + " data folder instead:\n"
+                    + "{reason}",
+            "correct the database settings.\n"
+                    + "This node runs only because it already has configurations. A node with an"
+                    + " empty data folder would not start with these settings"),
     STORE_REFUSED(
             "store-not-used",
             NO_WRITES,
             MACHINE,
-            new Phrase(
-                    "the database settings cannot be used, so the node does not start:\n"
-                            + "{reason}. Without the database, the node would tell clients that"
-                            + " their"
-                            + " configurations do not exist"),
-            new Phrase(
-                    "correct the database settings.\n"
-                            + "A node can start with wrong database settings only if its data"
-                            + " folder"
-                            + " already contains configurations")),
+            "the database settings cannot be used, so the node does not start:\n"
+                    + "{reason}. Without the database, the node would tell clients that their"
+                    + " configurations do not exist",
+            "correct the database settings.\n"
+                    + "A node can start with wrong database settings only if its data folder"
+                    + " already contains configurations"),
     DATABASE_DENIED(
-            "database-denied",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "the database refuses the account, so configurations cannot be changed:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "correct db.user and db.password, and restart the node. Or grant that account"
-                            + " access to the database in db.url.0.\n"
-                            + "While other nodes can use the database, an affected node is not"
-                            + " ready, and"
-                            + " it also refuses reads of configurations")),
+            "the database refuses the account, so configurations cannot be changed:\n" + "{reason}",
+            "correct db.user and db.password, and restart the node. Or grant that account access"
+                    + " to the database in db.url.0.\n"
+                    + "While other nodes can use the database, an affected node is not ready, and"
+                    + " it also refuses reads of configurations"),
     CONNECTIONS_EXHAUSTED(
             "database-unusable",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "the database has reached its connection limit, so configurations cannot be"
-                            + " changed:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "close other connections to the database, or raise its connection limit.\n"
-                            + "The node then reconnects automatically")),
+            "the database has reached its connection limit, so configurations cannot be"
+                    + " changed:\n"
+                    + "{reason}",
+            "close other connections to the database, or raise its connection limit.\n"
+                    + "The node then reconnects automatically"),
     DATABASE_UNREACHABLE(
-            "database-unreachable",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "the database is unreachable or does not answer in time, so configurations"
-                            + " cannot be"
-                            + " changed:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "start the database, or find out why the database or the network is slow.\n"
-                            + "The node then recovers automatically. If db.url.0 is wrong, correct"
-                            + " it and"
-                            + " restart the node")),
+            "the database is unreachable or does not answer in time, so configurations cannot be"
+                    + " changed:\n"
+                    + "{reason}",
+            "start the database, or find out why the database or the network is slow.\n"
+                    + "The node then recovers automatically. If db.url.0 is wrong, correct it and"
+                    + " restart the node"),
     DATABASE_UNUSABLE(
-            "database-unusable",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "the database accepts no writes, so configurations cannot be changed:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "fix the problem that the database reports.\n"
-                            + "The node then recovers automatically. If db.url.0 points to a"
-                            + " replica or"
-                            + " to the wrong database, correct it and restart the node")),
+            "the database accepts no writes, so configurations cannot be changed:\n" + "{reason}",
+            "fix the problem that the database reports.\n"
+                    + "The node then recovers automatically. If db.url.0 points to a replica or to"
+                    + " the wrong database, correct it and restart the node"),
     NEW_CONNECTIONS_DENIED(
             "database-refuses-connections",
             BROKEN,
             OBSERVER,
-            new Phrase(
-                    "the database refuses the account or its password for new connections, so"
-                            + " configuration"
-                            + " changes will fail when a node has to reconnect:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "restore the account and its password in the database. Or correct db.user and"
-                            + " db.password, and restart the nodes one by one")),
+            "the database refuses the account or its password for new connections, so"
+                    + " configuration changes will fail when a node has to reconnect:\n"
+                    + "{reason}",
+            "restore the account and its password in the database. Or correct db.user and"
+                    + " db.password, and restart the nodes one by one"),
     NEW_CONNECTIONS_EXHAUSTED(
             "database-refuses-connections",
             BROKEN,
             OBSERVER,
-            new Phrase(
-                    "the database has reached its connection limit, so configuration changes will"
-                            + " fail when"
-                            + " a node has to reconnect:\n"
-                            + "{reason}"),
-            new Phrase("close other connections to the database, or raise its connection limit")),
+            "the database has reached its connection limit, so configuration changes will fail"
+                    + " when a node has to reconnect:\n"
+                    + "{reason}",
+            "close other connections to the database, or raise its connection limit"),
     NEW_CONNECTIONS_FAIL(
             "database-refuses-connections",
             BROKEN,
             OBSERVER,
-            new Phrase(
-                    "new connections to the database fail, so configuration changes will fail when"
-                            + " a node"
-                            + " has to reconnect:\n"
-                            + "{reason}"),
-            new Phrase("check the database, and any proxy or firewall in front of it")),
+            "new connections to the database fail, so configuration changes will fail when a node"
+                    + " has to reconnect:\n"
+                    + "{reason}",
+            "check the database, and any proxy or firewall in front of it"),
     DATABASE_REPLACED(
-            "database-replaced",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "the database was recreated or replaced, so this node refuses changes of"
-                            + " configurations"
-                            + " and serves its own copy ({count} configurations, revision"
-                            + " {revision}).\n"
-                            + "The node has stopped syncing with the database, because the table"
-                            + " pharos_state shows the replacement"),
-            new Phrase(
-                    "if a dump is being loaded, wait until it has finished. To keep this node's"
-                            + " copy,"
-                            + " run `pharos database write-back{options}` on the node with the"
-                            + " highest"
-                            + " revision. To use the contents of the database instead, run `pharos"
-                            + " database accept-loss{options}`.\n"
-                            + "The copy has no history. If the old database still works, restore"
-                            + " its URL,"
-                            + " and move the data with a backup")),
+            "the database was recreated or replaced, so this node refuses changes of"
+                    + " configurations and serves its own copy ({count} configurations, revision"
+                    + " {revision}).\n"
+                    + "The node has stopped syncing with the database, because the table"
+                    + " pharos_state shows the replacement",
+            "if a dump is being loaded, wait until it has finished. To keep this node's copy, run"
+                    + " `pharos database write-back{options}` on the node with the highest"
+                    + " revision. To use the contents of the database instead, run `pharos"
+                    + " database accept-loss{options}`.\n"
+                    + "The copy has no history. If the old database still works, restore its URL,"
+                    + " and move the data with a backup"),
     REMOVALS_HELD(
-            "removals-held",
             NO_WRITES,
             OBSERVER,
-            new Phrase(
-                    "{removed} configurations disappeared from the tables at the same time, so this"
-                            + " node"
-                            + " refuses changes of configurations and serves its own copy ({count}"
-                            + " configurations, revision {revision}).\n"
-                            + "The node has stopped syncing with the database"),
-            new Phrase(
-                    "if a dump is being loaded, wait until it has finished. To keep this node's"
-                            + " copy,"
-                            + " run `pharos database write-back{options}` on the node with the"
-                            + " highest"
-                            + " revision. To use the contents of the database instead, run `pharos"
-                            + " database accept-loss{options}`")),
+            "{removed} configurations disappeared from the tables at the same time, so this node"
+                    + " refuses changes of configurations and serves its own copy ({count}"
+                    + " configurations, revision {revision}).\n"
+                    + "The node has stopped syncing with the database",
+            "if a dump is being loaded, wait until it has finished. To keep this node's copy, run"
+                    + " `pharos database write-back{options}` on the node with the highest"
+                    + " revision. To use the contents of the database instead, run `pharos"
+                    + " database accept-loss{options}`"),
     CHANGES_LOST(
-            "changes-lost",
             LOSS,
             OBSERVER,
-            new Phrase(
-                    "the database has reverted to an earlier state, so recent changes of"
-                            + " configurations"
-                            + " and accounts are lost.\n"
-                            + "Either a lagging replica became the primary, or an older dump was"
-                            + " restored"),
-            new Phrase(
-                    "the lost versions are saved in the folder set-aside inside the data folder."
-                            + " Import"
-                            + " each zip file with `pharos config import FILE --namespace ID"
-                            + " --policy"
-                            + " overwrite --apply --force`.\n"
-                            + "Each file name begins with the namespace ID. If a namespace was"
-                            + " lost,"
-                            + " create it first. In a protected namespace, use --request NOTE"
-                            + " instead of"
-                            + " --apply. The subfolder gray contains gray releases, which you must"
-                            + " publish again manually. Removed users and old passwords may be"
-                            + " valid"
-                            + " again, so check `pharos user list`. This finding disappears after a"
-                            + " day")),
+            "the database has reverted to an earlier state, so recent changes of configurations"
+                    + " and accounts are lost.\n"
+                    + "Either a lagging replica became the primary, or an older dump was restored",
+            "the lost versions are saved in the folder set-aside inside the data folder. Import"
+                    + " each zip file with `pharos config import FILE --namespace ID --policy"
+                    + " overwrite --apply --force`.\n"
+                    + "Each file name begins with the namespace ID. If a namespace was lost,"
+                    + " create it first. In a protected namespace, use --request NOTE instead of"
+                    + " --apply. The subfolder gray contains gray releases, which you must publish"
+                    + " again manually. Removed users and old passwords may be valid again, so"
+                    + " check `pharos user list`. This finding disappears after a day"),
     VERSIONS_DROPPED(
             "changes-lost",
             LOSS,
             OBSERVER,
-            new Phrase(
-                    "the database lost data and an operator decided how to continue, so this node"
-                            + " has"
-                            + " discarded its versions of {count} configurations"),
-            new Phrase(
-                    "these versions are saved in the folder set-aside inside the data folder."
-                            + " Import"
-                            + " each zip file with `pharos config import FILE --namespace ID"
-                            + " --policy"
-                            + " overwrite --apply --force`.\n"
-                            + "Each file name begins with the namespace ID. If a namespace was"
-                            + " lost,"
-                            + " create it first. In a protected namespace, use --request NOTE"
-                            + " instead of"
-                            + " --apply. The subfolder gray contains gray releases, which you must"
-                            + " publish again manually. This finding disappears after a day")),
+            "the database lost data and an operator decided how to continue, so this node has"
+                    + " discarded its versions of {count} configurations",
+            "these versions are saved in the folder set-aside inside the data folder. Import each"
+                    + " zip file with `pharos config import FILE --namespace ID --policy overwrite"
+                    + " --apply --force`.\n"
+                    + "Each file name begins with the namespace ID. If a namespace was lost,"
+                    + " create it first. In a protected namespace, use --request NOTE instead of"
+                    + " --apply. The subfolder gray contains gray releases, which you must publish"
+                    + " again manually. This finding disappears after a day"),
 
     // Problems with the node and its machine.
     SETTING_UNKNOWN(
-            "setting-unknown",
             WARNING,
             OBSERVER,
-            new Phrase(
-                    "{place} looks like a database or login setting, but Pharos does not recognize"
-                            + " it,"
-                            + " so it has no effect"),
-            new Phrase(
-                    "correct the name of the setting or remove the setting, and restart this node."
-                            + " All"
-                            + " settings are listed in docs/settings.md")),
+            "{place} looks like a database or login setting, but Pharos does not recognize it, so"
+                    + " it has no effect",
+            "correct the name of the setting or remove the setting, and restart this node. All"
+                    + " settings are listed in docs/settings.md"),
     SETTING_DIFFERS(
-            "setting-differs",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "the setting {place} differs between the members, so they treat the same"
-                            + " request"
-                            + " differently:\n"
-                            + "it is {values}"),
-            new Phrase(
-                    "set the same value on all members, and restart the members that you changed")),
+            "the setting {place} differs between the members, so they treat the same request"
+                    + " differently:\n"
+                    + "it is {values}",
+            "set the same value on all members, and restart the members that you changed"),
     SECURITY_DIFFERS(
-            "security-differs",
             INSECURE,
             CLUSTER,
-            new Phrase(
-                    "the setting {place} differs between the members, so a request that one member"
-                            + " refuses may be allowed by another member:\n"
-                            + "it is {values}"),
-            new Phrase(
-                    "set the same value on all members now, and restart the members that you"
-                            + " changed")),
+            "the setting {place} differs between the members, so a request that one member"
+                    + " refuses may be allowed by another member:\n"
+                    + "it is {values}",
+            "set the same value on all members now, and restart the members that you changed"),
     SETTINGS_UNUSABLE(
-            "settings-unusable",
             NO_WRITES,
             MACHINE,
-            new Phrase("the settings cannot be used, so the node cannot start:\n" + "{reason}"),
-            new Phrase(
-                    "correct the setting.\n"
-                            + "If you start the node with options, pass the same options to `pharos"
-                            + " doctor`")),
+            "the settings cannot be used, so the node cannot start:\n" + "{reason}",
+            "correct the setting.\n"
+                    + "If you start the node with options, pass the same options to `pharos"
+                    + " doctor`"),
     PORT_TAKEN(
-            "port-taken",
             NO_WRITES,
             MACHINE,
-            new Phrase("port {port} is taken by {owner}, so the node cannot start"),
-            new Phrase("stop that program, or choose another port with {key}")),
+            "port {port} is taken by {owner}, so the node cannot start",
+            "stop that program, or choose another port with {key}"),
     FOLDER_LOCKED(
-            "folder-locked",
             NO_WRITES,
             MACHINE,
-            new Phrase(
-                    "another node is already running on the data folder {place}: {owner}, so this"
-                            + " node"
-                            + " cannot start"),
-            new Phrase(
-                    "stop the other node, or give this node a different folder with --data (or with"
-                            + " --home if you use startup.sh)")),
+            "another node is already running on the data folder {place}: {owner}, so this node"
+                    + " cannot start",
+            "stop the other node, or give this node a different folder with --data (or with"
+                    + " --home if you use startup.sh)"),
     NODE_SILENT(
             "folder-locked",
             NO_WRITES,
             MACHINE,
-            new Phrase(
-                    "a process has locked the data folder {place}, but does not respond like a"
-                            + " node:"
-                            + " {owner}, so the folder cannot be used"),
-            new Phrase(
-                    "if that process is a backup, a restore or a starting node, wait for it. If it"
-                            + " is a"
-                            + " paused node (`ps` shows the state T), resume it with `kill -CONT`."
-                            + " Otherwise, stop the process and start the node again")),
+            "a process has locked the data folder {place}, but does not respond like a node:"
+                    + " {owner}, so the folder cannot be used",
+            "if that process is a backup, a restore or a starting node, wait for it. If it is a"
+                    + " paused node (`ps` shows the state T), resume it with `kill -CONT`."
+                    + " Otherwise, stop the process and start the node again"),
     FOLDER_NOT_WRITABLE(
-            "folder-not-writable",
             NO_WRITES,
             MACHINE,
-            new Phrase(
-                    "the data folder {place} is not writable, so the node cannot start:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "give this user write access to the folder, or choose another folder with"
-                            + " --data (or"
-                            + " with --home if you use startup.sh)")),
+            "the data folder {place} is not writable, so the node cannot start:\n" + "{reason}",
+            "give this user write access to the folder, or choose another folder with --data (or"
+                    + " with --home if you use startup.sh)"),
     RESTORE_UNFINISHED(
-            "restore-unfinished",
             NO_WRITES,
             MACHINE,
-            new Phrase("a restore into {place} did not finish, so the node cannot start"),
-            new Phrase("run the restore again with --force")),
+            "a restore into {place} did not finish, so the node cannot start",
+            "run the restore again with --force"),
     FOLDER_DAMAGED(
-            "folder-damaged",
             NO_WRITES,
             MACHINE,
-            new Phrase("the data folder is damaged, so the node cannot start:\n" + "{reason}"),
-            new Phrase("restore the data folder from a backup, or empty it")),
+            "the data folder is damaged, so the node cannot start:\n" + "{reason}",
+            "restore the data folder from a backup, or empty it"),
     DISK_NEARLY_FULL(
-            "disk-nearly-full",
             WARNING,
             MACHINE,
-            new Phrase(
-                    "the disk of {place} has less than {size} MB free, so the node may soon refuse"
-                            + " writes to its data folder"),
-            new Phrase(
-                    "free up space on that disk, but do not delete any file in the data folder")),
+            "the disk of {place} has less than {size} MB free, so the node may soon refuse writes"
+                    + " to its data folder",
+            "free up space on that disk, but do not delete any file in the data folder"),
     DISK_FULL(
-            "disk-full",
             NO_WRITES,
             MACHINE,
-            new Phrase(
-                    "the disk of {place} is full, so the node refuses writes to its data folder"),
-            new Phrase(
-                    "free up space on that disk, but do not delete any file in the data folder.\n"
-                            + "A running node then recovers automatically, and a stopped node can"
-                            + " be"
-                            + " started again")),
+            "the disk of {place} is full, so the node refuses writes to its data folder",
+            "free up space on that disk, but do not delete any file in the data folder.\n"
+                    + "A running node then recovers automatically, and a stopped node can be"
+                    + " started again"),
     DISK_SLOW(
-            "disk-slow",
             NO_WRITES,
             MACHINE,
-            new Phrase(
-                    "the disk is very slow, so writes through this node are delayed or refused:\n"
-                            + "a write to the Raft log took {millis} ms or more"),
-            new Phrase(
-                    "find out what else is using the disk, or move the data folder to a faster"
-                            + " disk")),
+            "the disk is very slow, so writes through this node are delayed or refused:\n"
+                    + "a write to the Raft log took {millis} ms or more",
+            "find out what else is using the disk, or move the data folder to a faster disk"),
     DISK_FAILED(
-            "disk-failed",
             NO_WRITES,
             MACHINE,
-            new Phrase(
-                    "the Raft log cannot be written, so the node refuses writes to its data"
-                            + " folder:\n"
-                            + "{reason}"),
-            new Phrase("repair the disk that holds the data folder, and then restart this node")),
+            "the Raft log cannot be written, so the node refuses writes to its data folder:\n"
+                    + "{reason}",
+            "repair the disk that holds the data folder, and then restart this node"),
     WRITES_REFUSED(
-            "writes-refused",
             NO_WRITES,
             MACHINE,
-            new Phrase(
-                    "the Raft log of this node accepts no entries, so the node refuses writes to"
-                            + " its"
-                            + " data folder:\n"
-                            + "{reason}"),
-            new Phrase("fix the reported cause; the node's log file has the details")),
+            "the Raft log of this node accepts no entries, so the node refuses writes to its data"
+                    + " folder:\n"
+                    + "{reason}",
+            "fix the reported cause; the node's log file has the details"),
     NODE_DEGRADED(
-            "node-degraded",
             NO_WRITES,
             MACHINE,
-            new Phrase("this node is degraded, so it refuses durable writes:\n" + "{reason}"),
-            new Phrase(
-                    "run `pharos doctor` again in a moment, because the node may only be starting"
-                            + " or"
-                            + " catching up.\n"
-                            + "If the problem persists, see the node's log file for details")),
+            "this node is degraded, so it refuses durable writes:\n" + "{reason}",
+            "run `pharos doctor` again in a moment, because the node may only be starting or"
+                    + " catching up.\n"
+                    + "If the problem persists, see the node's log file for details"),
     NODE_NOT_READY(
-            "node-not-ready",
             BROKEN,
             MACHINE,
-            new Phrase(
-                    "this node is not ready, so it sends its clients to other nodes:\n"
-                            + "{reason}"),
-            new Phrase("fix the reported cause")),
+            "this node is not ready, so it sends its clients to other nodes:\n" + "{reason}",
+            "fix the reported cause"),
     HEAP_TOO_SMALL(
             "too-little-memory",
             NO_WRITES,
             MACHINE,
-            new Phrase(
-                    "too little memory: the maximum heap is {heap} MB, so the node cannot start"),
-            new Phrase(
-                    "increase the heap to at least {least} MB with JVM_XMX, or with -Xmx in"
-                            + " JAVA_OPT")),
+            "too little memory: the maximum heap is {heap} MB, so the node cannot start",
+            "increase the heap to at least {least} MB with JVM_XMX, or with -Xmx in JAVA_OPT"),
     HEAP_TOO_LARGE(
             "too-little-memory",
             NO_WRITES,
             MACHINE,
-            new Phrase(
-                    "too little memory: this machine or container has {limit} MB, and the heap"
-                            + " alone"
-                            + " may use"
-                            + " {heap} MB, so the node cannot start"),
-            new Phrase(
-                    "add memory or lower JVM_XMX. The node needs {rest} MB in addition to the"
-                            + " heap")),
+            "too little memory: this machine or container has {limit} MB, and the heap alone may"
+                    + " use {heap} MB, so the node cannot start",
+            "add memory or lower JVM_XMX. The node needs {rest} MB in addition to the heap"),
     FEW_OPEN_FILES(
             "too-few-open-files",
             WARNING,
             MACHINE,
-            new Phrase(
-                    "this process can open only {count} files and connections, so further clients"
-                            + " cannot"
-                            + " connect.\n"
-                            + "Each client needs one connection"),
-            new Phrase(
-                    "raise the limit to at least {least}. Run `ulimit -n 65536` as root before you"
-                            + " start"
-                            + " the node, or set LimitNOFILE in the systemd unit")),
+            "this process can open only {count} files and connections, so further clients cannot"
+                    + " connect.\n"
+                    + "Each client needs one connection",
+            "raise the limit to at least {least}. Run `ulimit -n 65536` as root before you start"
+                    + " the node, or set LimitNOFILE in the systemd unit"),
     MEMORY_NEARLY_FULL(
-            "memory-nearly-full",
             BROKEN,
             OBSERVER,
-            new Phrase(
-                    "{place} use more than {percent} % of their memory limit of {size} ({key}), so"
-                            + " changes will soon be refused"),
-            new Phrase(
-                    "remove data that you no longer need, or give the node a larger heap"
-                            + " (JVM_XMX).\n"
-                            + "In a cluster, increase the heap on every node, because the smallest"
-                            + " heap"
-                            + " sets the limit")),
+            "{place} use more than {percent} % of their memory limit of {size} ({key}), so"
+                    + " changes will soon be refused",
+            "remove data that you no longer need, or give the node a larger heap (JVM_XMX).\n"
+                    + "In a cluster, increase the heap on every node, because the smallest heap"
+                    + " sets the limit"),
     OVERLOADED(
             "node-overloaded",
             BROKEN,
             MACHINE,
-            new Phrase(
-                    "this node is overloaded, so it refuses some connections or large requests:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "give the node a larger heap (JVM_XMX), or spread the clients over more"
-                            + " nodes.\n"
-                            + "The metric pharos_memory_taken_bytes shows what uses the memory")),
+            "this node is overloaded, so it refuses some connections or large requests:\n"
+                    + "{reason}",
+            "give the node a larger heap (JVM_XMX), or spread the clients over more nodes.\n"
+                    + "The metric pharos_memory_taken_bytes shows what uses the memory"),
     CLIENT_OVER_SHARE(
-            "client-over-share",
             BROKEN,
             OBSERVER,
-            new Phrase(
-                    "this client has reached its memory limit for {kind}, so it cannot register"
-                            + " more.\n"
-                            + "The limit is {size} per client ({key}). The client can register more"
-                            + " only"
-                            + " when all clients together use {percent} % or less of the node's"
-                            + " memory"
-                            + " limit"),
-            new Phrase("check what the client registers, or give the node a larger heap")),
+            "this client has reached its memory limit for {kind}, so it cannot register more.\n"
+                    + "The limit is {size} per client ({key}). The client can register more only"
+                    + " when all clients together use {percent} % or less of the node's memory"
+                    + " limit",
+            "check what the client registers, or give the node a larger heap"),
     DNS_NAME_AMBIGUOUS(
-            "dns-name-ambiguous",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "DNS answers SERVFAIL for {place}, because the service names {one} and {other}"
-                            + " differ only in upper and lower case"),
-            new Phrase("register the instances of one of these services under a different name")),
+            "DNS answers SERVFAIL for {place}, because the service names {one} and {other} differ"
+                    + " only in upper and lower case",
+            "register the instances of one of these services under a different name"),
     DNS_NAMESPACE_UNKNOWN(
-            "dns-namespace-unknown",
             BROKEN,
             OBSERVER,
-            new Phrase(
-                    "DNS is configured to serve the namespace {place}, but that namespace does not"
-                            + " exist"
-                            + " and has no services, so no name resolves in it"),
-            new Phrase(
-                    "set nacos.naming.dns.namespace to the namespace's id (not its name), or create"
-                            + " the"
-                            + " namespace")),
+            "DNS is configured to serve the namespace {place}, but that namespace does not exist"
+                    + " and has no services, so no name resolves in it",
+            "set nacos.naming.dns.namespace to the namespace's id (not its name), or create the"
+                    + " namespace"),
     NAMESPACE_NAME_USED(
-            "namespace-name-used",
             BROKEN,
             OBSERVER,
-            new Phrase(
-                    "some clients are configured with the namespace name \"{place}\" instead of the"
-                            + " namespace id, so they get no configurations or services from that"
-                            + " namespace: {clients}"),
-            new Phrase("set the namespace of these clients to the id {id}, and restart them")),
+            "some clients are configured with the namespace name \"{place}\" instead of the"
+                    + " namespace id, so they get no configurations or services from that"
+                    + " namespace: {clients}",
+            "set the namespace of these clients to the id {id}, and restart them"),
     INSTANCES_NOT_CHECKED(
-            "instances-not-checked",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "some persistent instances ({count} in total) are outside the networks allowed"
-                            + " for"
-                            + " health checks, so they are not checked and keep their last health"
-                            + " status.\n"
-                            + "The console and the log file list them"),
-            new Phrase(
-                    "add the network of these instances to {place} on all nodes, or set the health"
-                            + " checker of their service cluster to NONE")),
+            "some persistent instances ({count} in total) are outside the networks allowed for"
+                    + " health checks, so they are not checked and keep their last health"
+                    + " status.\n"
+                    + "The console and the log file list them",
+            "add the network of these instances to {place} on all nodes, or set the health"
+                    + " checker of their service cluster to NONE"),
     WEBHOOK_FAILING(
-            "webhook-failing",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "the last {count} attempts to deliver to the webhook {place} have failed, so"
-                            + " its"
-                            + " receiver gets no events"),
-            new Phrase(
-                    "run `pharos webhook list` to see the reason. Then repair the receiver, or"
-                            + " change or"
-                            + " remove the webhook.\n"
-                            + "Its events stay queued until then")),
+            "the last {count} attempts to deliver to the webhook {place} have failed, so its"
+                    + " receiver gets no events",
+            "run `pharos webhook list` to see the reason. Then repair the receiver, or change or"
+                    + " remove the webhook.\n"
+                    + "Its events stay queued until then"),
     WEBHOOK_DROPPED(
-            "webhook-dropped",
             LOSS,
             CLUSTER,
-            new Phrase(
-                    "events for the webhook {place} were dropped because the queue was full"
-                            + " ({count} in"
-                            + " total)"),
-            new Phrase(
-                    "repair the receiver of the webhook. To see which publications it missed, look"
-                            + " at"
-                            + " the configuration history.\n"
-                            + "This finding disappears after a day, or when you run `pharos webhook"
-                            + " change {place}`")),
+            "events for the webhook {place} were dropped because the queue was full ({count} in"
+                    + " total)",
+            "repair the receiver of the webhook. To see which publications it missed, look at the"
+                    + " configuration history.\n"
+                    + "This finding disappears after a day, or when you run `pharos webhook change"
+                    + " {place}`"),
     LINK_UNREACHABLE(
-            "link-unreachable",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "the link {place} cannot use the other side, so nothing is copied.\n"
-                            + "Copied instances that stay listed here until the grace period ends:"
-                            + " {count}"),
-            new Phrase(
-                    "run `pharos link status {place}` to see the reason and the age of the"
-                            + " copies.\n"
-                            + "The link keeps trying to connect. If the address of the other side"
-                            + " has"
-                            + " changed,"
-                            + " correct it with `pharos link change {place} --to ADDRESS`")),
+            "the link {place} cannot use the other side, so nothing is copied.\n"
+                    + "Copied instances that stay listed here until the grace period ends:"
+                    + " {count}",
+            "run `pharos link status {place}` to see the reason and the age of the copies.\n"
+                    + "The link keeps trying to connect. If the address of the other side has"
+                    + " changed, correct it with `pharos link change {place} --to ADDRESS`"),
     LINK_LOGIN_REFUSED(
-            "link-login-refused",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "the link {place} has no login that the other side accepts, so nothing is"
-                            + " copied.\n"
-                            + "Copied instances that stay listed here until the grace period ends:"
-                            + " {count}"),
-            new Phrase(
-                    "set the login of an administrator of the other side with `pharos link change"
-                            + " {place}"
-                            + " --user NAME`.\n"
-                            + "`pharos link status {place}` shows the reason. A Nacos that has just"
-                            + " started"
-                            + " refuses all logins for some seconds")),
+            "the link {place} has no login that the other side accepts, so nothing is copied.\n"
+                    + "Copied instances that stay listed here until the grace period ends:"
+                    + " {count}",
+            "set the login of an administrator of the other side with `pharos link change {place}"
+                    + " --user NAME`.\n"
+                    + "`pharos link status {place}` shows the reason. A Nacos that has just"
+                    + " started refuses all logins for some seconds"),
     LINK_LOGIN_OUTDATED(
             "link-login-refused",
             WARNING,
             CLUSTER,
-            new Phrase(
-                    "the other side no longer accepts the password of the link {place}, so the link"
-                            + " will"
-                            + " stop when it must log in again"),
-            new Phrase("set the new password with `pharos link change {place} --user NAME`")),
+            "the other side no longer accepts the password of the link {place}, so the link will"
+                    + " stop when it must log in again",
+            "set the new password with `pharos link change {place} --user NAME`"),
     LINK_EMPTY_LISTS(
-            "link-empty-lists",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "the other side of the link {place} suddenly lists no instances for some"
-                            + " services,"
-                            + " so their copies here may be out of date.\n"
-                            + "Copied instances that stay listed here until the grace period ends:"
-                            + " {count}"),
-            new Phrase(
-                    "check whether the other side has restarted or lost its clients.\n"
-                            + "If you have stopped these instances on purpose, run `pharos link"
-                            + " change"
-                            + " {place} --grace 0` to remove the copies now, and then set the grace"
-                            + " period again")),
+            "the other side of the link {place} suddenly lists no instances for some services, so"
+                    + " their copies here may be out of date.\n"
+                    + "Copied instances that stay listed here until the grace period ends:"
+                    + " {count}",
+            "check whether the other side has restarted or lost its clients.\n"
+                    + "If you have stopped these instances on purpose, run `pharos link change"
+                    + " {place} --grace 0` to remove the copies now, and then set the grace period"
+                    + " again"),
     LINK_NOT_IN_SYNC(
-            "link-not-in-sync",
             BROKEN,
             CLUSTER,
-            new Phrase(
-                    "the link {place} has problems with instances or configurations ({count} in"
-                            + " total),"
-                            + " so clients may get different answers on the two sides"),
-            new Phrase("run `pharos link status {place}` to see each of them with its reason")),
+            "the link {place} has problems with instances or configurations ({count} in total),"
+                    + " so clients may get different answers on the two sides",
+            "run `pharos link status {place}` to see each of them with its reason"),
     CONSOLE_PORT(
-            "console-port",
             BROKEN,
             MACHINE,
-            new Phrase(
-                    "the console port could not be opened, so the console is not available on that"
-                            + " port:\n"
-                            + "{reason}"),
-            new Phrase(
-                    "choose another port, or set the port to 0 to turn it off. The console API is"
-                            + " also"
-                            + " available on server.port"));
+            "the console port could not be opened, so the console is not available on that"
+                    + " port:\n"
+                    + "{reason}",
+            "choose another port, or set the port to 0 to turn it off. The console API is also"
+                    + " available on server.port");
 
     private static final String PLACE = "place";
     private static final String UNREACHED = "entry-";
@@ -1675,8 +1124,18 @@ public enum FindingKind {
     @SuppressWarnings("ImmutableEnumChecker") // A Phrase is immutable.
     private final Phrase remedy;
 
+    /** Declares a kind whose code is its name in lower case, with hyphens. */
+    FindingKind(Impact impact, Scope scope, String cause, String remedy) {
+        this("", impact, scope, cause, remedy);
+    }
+
+    /** Declares a kind whose code differs from its name, such as a variant of another kind. */
+    FindingKind(String code, Impact impact, Scope scope, String cause, String remedy) {
+        this(code, impact, scope, new Phrase(cause), new Phrase(remedy));
+    }
+
     FindingKind(String code, Impact impact, Scope scope, Phrase cause, Phrase remedy) {
-        this.code = code;
+        this.code = code.isEmpty() ? name().toLowerCase(Locale.ROOT).replace('_', '-') : code;
         this.impact = impact;
         this.scope = scope;
         this.cause = cause;
