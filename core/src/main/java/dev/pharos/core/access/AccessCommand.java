@@ -6,12 +6,12 @@ import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Declaration;
 import dev.pharos.core.command.Declaration.Audit;
 import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.model.Phrase;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * A command that changes users, roles, permissions, API tokens or the signing key, or adds an entry
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * <p>The {@code toString} of a command never shows a secret, because commands are written to the
  * log file.
  */
-public sealed interface AccessCommand extends Command<AccessOutcome> {
+public sealed interface AccessCommand extends Command<Outcome> {
     Author author();
 
     long atMillis();
@@ -29,7 +29,86 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
      * Returns a description of the change without secrets. {@link RecordChange} returns its code.
      */
     default String change() {
-        return declaration().line().get().toString();
+        return line().toString();
+    }
+
+    /** Requests no audit trail entry, because {@link AccessState} adds that entry itself. */
+    @Override
+    default Declaration declaration() {
+        return new Declaration(level(), right(), Audit.LOG_FILE, this::line);
+    }
+
+    private FeatureLevel level() {
+        return switch (this) {
+            case CreateUser _,
+                    ChangePassword _,
+                    RemoveUser _,
+                    CreateFirstAdmin _,
+                    GrantRole _,
+                    RevokeRole _,
+                    GrantPermission _,
+                    RevokePermission _,
+                    SetSigningKey _ ->
+                    ACCOUNTS;
+            case RecordChange entry -> ACCOUNTS.storing(entry.change());
+            case CreateToken _, RevokeToken _, RecordTokenUses _ -> FeatureLevel.API_TOKENS;
+            case Coded _ -> FeatureLevel.CODED_TEXTS;
+        };
+    }
+
+    private Right right() {
+        return switch (this) {
+            case CreateFirstAdmin _ -> new Right.Anyone();
+            case ChangePassword change -> new Right.Owner(change.name());
+            case CreateUser _, RemoveUser _ -> new Right.Admin(new Phrase("users"));
+            case GrantRole _, RevokeRole _ -> new Right.Admin(new Phrase("roles"));
+            case GrantPermission _, RevokePermission _ ->
+                    new Right.Admin(new Phrase("permissions"));
+            case SetSigningKey _ -> new Right.Admin(new Phrase("the signing key"));
+            case RecordChange _ -> new Right.Admin(new Phrase("the audit trail"));
+            case CreateToken _, RevokeToken _, RecordTokenUses _ ->
+                    new Right.Admin(new Phrase("API tokens"));
+            case Coded(AccessCommand command) -> command.right();
+        };
+    }
+
+    private Object line() {
+        return switch (this) {
+            case CreateUser create -> new Phrase("create user {name}").with("name", create.name());
+            case ChangePassword change ->
+                    new Phrase("change the password of user {name}").with("name", change.name());
+            case RemoveUser remove -> new Phrase("remove user {name}").with("name", remove.name());
+            case CreateFirstAdmin create ->
+                    new Phrase("create the first administrator {name}").with("name", create.name());
+            case GrantRole grant ->
+                    new Phrase("grant role {role} to user {user}")
+                            .with("role", grant.role())
+                            .with("user", grant.user());
+            case RevokeRole revoke when revoke.user().isEmpty() ->
+                    new Phrase("remove role {role}").with("role", revoke.role());
+            case RevokeRole revoke ->
+                    new Phrase("revoke role {role} from user {user}")
+                            .with("role", revoke.role())
+                            .with("user", revoke.user().orElseThrow());
+            case GrantPermission grant ->
+                    describe(
+                            new Phrase("allow role {role} {action} on {resource}"),
+                            grant.permission());
+            case RevokePermission revoke ->
+                    describe(
+                            new Phrase("no longer allow role {role} {action} on {resource}"),
+                            revoke.permission());
+            case SetSigningKey _ -> new Phrase("generate the key that signs tokens");
+            case RecordChange entry -> Phrase.decode(entry.change());
+            case Coded(AccessCommand command) -> command.line();
+            case CreateToken create ->
+                    new Phrase("create API token {name} with roles {roles}")
+                            .with("name", create.name())
+                            .with("roles", Phrase.list(create.roles()));
+            case RevokeToken revoke ->
+                    new Phrase("revoke API token {name}").with("name", revoke.name());
+            case RecordTokenUses _ -> "record the use of API tokens";
+        };
     }
 
     /** Creates a user without roles. */
@@ -38,14 +117,6 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
         @Override
         public String toString() {
             return change();
-        }
-
-        @Override
-        public Declaration declaration() {
-            return admin(
-                    ACCOUNTS,
-                    new Phrase("users"),
-                    () -> new Phrase("create user {name}").with("name", name));
         }
     }
 
@@ -56,26 +127,10 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
         public String toString() {
             return change();
         }
-
-        @Override
-        public Declaration declaration() {
-            return declare(
-                    ACCOUNTS,
-                    new Right.Owner(name),
-                    () -> new Phrase("change the password of user {name}").with("name", name));
-        }
     }
 
     /** Removes a user who is not an administrator. */
-    record RemoveUser(String name, Author author, long atMillis) implements AccessCommand {
-        @Override
-        public Declaration declaration() {
-            return admin(
-                    ACCOUNTS,
-                    new Phrase("users"),
-                    () -> new Phrase("remove user {name}").with("name", name));
-        }
-    }
+    record RemoveUser(String name, Author author, long atMillis) implements AccessCommand {}
 
     /**
      * Creates the first administrator. The command is refused if an administrator has ever existed.
@@ -86,30 +141,11 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
         public String toString() {
             return change();
         }
-
-        @Override
-        public Declaration declaration() {
-            return declare(
-                    ACCOUNTS,
-                    new Right.Anyone(),
-                    () -> new Phrase("create the first administrator {name}").with("name", name));
-        }
     }
 
     /** Gives a role to a user. */
     record GrantRole(String role, String user, Author author, long atMillis)
-            implements AccessCommand {
-        @Override
-        public Declaration declaration() {
-            return admin(
-                    ACCOUNTS,
-                    new Phrase("roles"),
-                    () ->
-                            new Phrase("grant role {role} to user {user}")
-                                    .with("role", role)
-                                    .with("user", user));
-        }
-    }
+            implements AccessCommand {}
 
     /**
      * Revokes a role from one user or from all users. The command is refused if {@code user} is the
@@ -119,60 +155,21 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
      *     permissions of the role are removed too.
      */
     record RevokeRole(String role, Optional<String> user, Author author, long atMillis)
-            implements AccessCommand {
-        @Override
-        public Declaration declaration() {
-            return admin(
-                    ACCOUNTS,
-                    new Phrase("roles"),
-                    () ->
-                            user.map(
-                                            one ->
-                                                    new Phrase(
-                                                                    "revoke role {role} from user"
-                                                                            + " {user}")
-                                                            .with("role", role)
-                                                            .with("user", one))
-                                    .orElse(new Phrase("remove role {role}").with("role", role)));
-        }
-    }
+            implements AccessCommand {}
 
     /**
      * Adds a permission to a role. The command also succeeds if the role already has the
      * permission.
      */
     record GrantPermission(Permission permission, Author author, long atMillis)
-            implements AccessCommand {
-        @Override
-        public Declaration declaration() {
-            return admin(
-                    ACCOUNTS,
-                    new Phrase("permissions"),
-                    () ->
-                            describe(
-                                    new Phrase("allow role {role} {action} on {resource}"),
-                                    permission));
-        }
-    }
+            implements AccessCommand {}
 
     /**
      * Removes a permission from a role. The command also succeeds if the role does not have the
      * permission.
      */
     record RevokePermission(Permission permission, Author author, long atMillis)
-            implements AccessCommand {
-        @Override
-        public Declaration declaration() {
-            return admin(
-                    ACCOUNTS,
-                    new Phrase("permissions"),
-                    () ->
-                            describe(
-                                    new Phrase(
-                                            "no longer allow role {role} {action} on {resource}"),
-                                    permission));
-        }
-    }
+            implements AccessCommand {}
 
     /**
      * Sets the key that signs tokens. The command is refused if a key already exists. So if several
@@ -185,14 +182,6 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
         public String toString() {
             return change();
         }
-
-        @Override
-        public Declaration declaration() {
-            return admin(
-                    ACCOUNTS,
-                    new Phrase("the signing key"),
-                    () -> new Phrase("generate the key that signs tokens"));
-        }
     }
 
     /**
@@ -203,13 +192,6 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
      * @param change the code of a {@link Phrase}, or an English text
      */
     record RecordChange(String change, Author author, long atMillis) implements AccessCommand {
-        @Override
-        public Declaration declaration() {
-            return admin(
-                    ACCOUNTS.storing(change),
-                    new Phrase("the audit trail"),
-                    () -> Phrase.decode(change));
-        }
 
         @Override
         public RecordChange inEnglish() {
@@ -233,12 +215,6 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
         }
 
         @Override
-        public Declaration declaration() {
-            Declaration plain = command.declaration();
-            return declare(FeatureLevel.CODED_TEXTS, plain.right(), plain.line());
-        }
-
-        @Override
         public AccessCommand inEnglish() {
             return command;
         }
@@ -257,29 +233,10 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
         public String toString() {
             return change();
         }
-
-        @Override
-        public Declaration declaration() {
-            return admin(
-                    FeatureLevel.API_TOKENS,
-                    new Phrase("API tokens"),
-                    () ->
-                            new Phrase("create API token {name} with roles {roles}")
-                                    .with("name", name)
-                                    .with("roles", Phrase.list(roles)));
-        }
     }
 
     /** Removes an API token. */
-    record RevokeToken(String name, Author author, long atMillis) implements AccessCommand {
-        @Override
-        public Declaration declaration() {
-            return admin(
-                    FeatureLevel.API_TOKENS,
-                    new Phrase("API tokens"),
-                    () -> new Phrase("revoke API token {name}").with("name", name));
-        }
-    }
+    record RevokeToken(String name, Author author, long atMillis) implements AccessCommand {}
 
     /** Stores the last use of some API tokens. This command adds no entry to the audit trail. */
     record RecordTokenUses(List<TokenUse> uses, Author author, long atMillis)
@@ -288,14 +245,6 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
         public String toString() {
             return change();
         }
-
-        @Override
-        public Declaration declaration() {
-            return admin(
-                    FeatureLevel.API_TOKENS,
-                    new Phrase("API tokens"),
-                    () -> "record the use of API tokens");
-        }
     }
 
     /**
@@ -303,18 +252,6 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
      * name.
      */
     record TokenUse(String name, String hash, ApiToken.Use use) {}
-
-    private static Declaration admin(FeatureLevel level, Phrase subject, Supplier<?> line) {
-        return declare(level, new Right.Admin(subject), line);
-    }
-
-    /**
-     * Creates the {@link Declaration} of an access command. The declaration requests a line in the
-     * log file, but no audit trail entry, because {@link AccessState} adds that entry itself.
-     */
-    private static Declaration declare(FeatureLevel level, Right right, Supplier<?> line) {
-        return new Declaration(level, right, Audit.LOG_FILE, line);
-    }
 
     private static Phrase describe(Phrase template, Permission one) {
         return template.with("role", one.role())

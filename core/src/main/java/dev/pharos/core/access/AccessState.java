@@ -14,14 +14,14 @@ import dev.pharos.core.access.AccessCommand.RevokeRole;
 import dev.pharos.core.access.AccessCommand.RevokeToken;
 import dev.pharos.core.access.AccessCommand.SetSigningKey;
 import dev.pharos.core.access.AccessCommand.TokenUse;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.memory.ImmutableTreeMap;
-import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * The state of all accounts. A state machine with a single writer applies committed commands to it.
@@ -41,8 +41,6 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
     static final int ROLES_MAX = 100;
     static final int AUDIT_MAX = 5_000;
 
-    private static final AccessOutcome DONE = new AccessOutcome.Done();
-
     private ImmutableTreeMap<String, User> users = ImmutableTreeMap.empty();
     private ImmutableTreeMap<Permission, Permission> permissions = ImmutableTreeMap.empty();
     private ImmutableTreeMap<Long, AuditEntry> audit = ImmutableTreeMap.empty();
@@ -52,12 +50,14 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
     private long lastEntry;
 
     @Override
-    public AccessOutcome apply(AccessCommand command) {
-        AccessOutcome outcome = change(command);
-        if (outcome instanceof AccessOutcome.Done && !(command instanceof RecordTokenUses)) {
-            record(command);
-        }
-        return outcome;
+    public Outcome apply(AccessCommand command) {
+        return Outcome.of(
+                () -> {
+                    change(command);
+                    if (!(command instanceof RecordTokenUses)) {
+                        record(command);
+                    }
+                });
     }
 
     @Override
@@ -76,39 +76,34 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
         lastEntry = view.lastEntry();
     }
 
-    private AccessOutcome change(AccessCommand command) {
-        return switch (command) {
+    private void change(AccessCommand command) {
+        switch (command) {
             case CreateUser create -> create(create);
             case ChangePassword change ->
-                    withUser(change.name(), user -> put(user.withPassword(change.passwordHash())));
-            case RemoveUser remove -> withUser(remove.name(), this::remove);
+                    put(user(change.name()).withPassword(change.passwordHash()));
+            case RemoveUser remove -> remove(user(remove.name()));
             case CreateFirstAdmin create -> claim(create);
-            case GrantRole grant -> withUser(grant.user(), user -> grant(user, grant.role()));
+            case GrantRole grant -> grant(user(grant.user()), grant.role());
             case RevokeRole revoke -> revoke(revoke);
             case GrantPermission grant -> grant(grant.permission());
-            case RevokePermission revoke -> {
-                permissions = permissions.without(revoke.permission());
-                yield DONE;
-            }
-            case SetSigningKey set -> {
-                if (signingKey.isPresent()) {
-                    yield refused(
-                            new Phrase("signing key"),
-                            new Phrase("for tokens"),
-                            new Phrase("it exists already"));
-                }
-                signingKey = Optional.of(set.key());
-                yield DONE;
-            }
-            case RecordChange _ -> DONE;
+            case RevokePermission revoke -> permissions = permissions.without(revoke.permission());
+            case SetSigningKey set -> setSigningKey(set.key());
+            case RecordChange _ -> {}
             case AccessCommand.Coded coded -> change(coded.command());
             case CreateToken create -> createToken(create);
             case RevokeToken revoke -> revokeToken(revoke.name());
-            case RecordTokenUses used -> {
-                used.uses().forEach(this::recordUse);
-                yield DONE;
-            }
-        };
+            case RecordTokenUses used -> used.uses().forEach(this::recordUse);
+        }
+    }
+
+    private void setSigningKey(String key) {
+        if (signingKey.isPresent()) {
+            throw FaultException.failedPrecondition(
+                    new Phrase("signing key"),
+                    new Phrase("for tokens"),
+                    new Phrase("it exists already"));
+        }
+        signingKey = Optional.of(key);
     }
 
     private void record(AccessCommand command) {
@@ -122,71 +117,57 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
         audit = audit.with(lastEntry, entry).without(lastEntry - AUDIT_MAX);
     }
 
-    private AccessOutcome create(CreateUser create) {
+    private void create(CreateUser create) {
         if (users.get(create.name()).isPresent()) {
-            return refused(new Phrase("user"), create.name(), new Phrase("it exists already"));
+            throw refusal(create.name(), new Phrase("it exists already"));
         }
         if (view().tokenOfUser(create.name()).isPresent()) {
-            return refused(
-                    new Phrase("user"),
-                    create.name(),
-                    new Phrase("an API token has this user name"));
+            throw refusal(create.name(), new Phrase("an API token has this user name"));
         }
-        return users.size() >= USERS_MAX
-                ? refused(
-                        new Fault.TooLarge(
-                                Phrase.inContext("limit", "users"), users.size() + 1L, USERS_MAX))
-                : put(new User(create.name(), create.passwordHash(), List.of()));
+        FaultException.requireAtMost(
+                Phrase.inContext("limit", "users"), users.size() + 1L, USERS_MAX);
+        put(new User(create.name(), create.passwordHash(), List.of()));
     }
 
-    private AccessOutcome put(User user) {
+    private void put(User user) {
         users = users.with(user.name(), user);
-        return DONE;
     }
 
-    private AccessOutcome remove(User user) {
+    private void remove(User user) {
         if (user.isAdmin()) {
-            return refused(
-                    new Phrase("user"),
-                    user.name(),
-                    new Phrase("an administrator cannot be removed"));
+            throw refusal(user.name(), new Phrase("an administrator cannot be removed"));
         }
         users = users.without(user.name());
-        return DONE;
     }
 
-    private AccessOutcome claim(CreateFirstAdmin create) {
+    private void claim(CreateFirstAdmin create) {
         if (isClaimed) {
-            return refused(
+            throw FaultException.failedPrecondition(
                     new Phrase("administrator"),
                     create.name(),
                     new Phrase("the first administrator has already been created"));
         }
         isClaimed = true;
         List<String> roles = users.get(create.name()).map(User::roles).orElse(List.of());
-        return put(new User(create.name(), create.passwordHash(), roles).with(User.ADMIN_ROLE));
+        put(new User(create.name(), create.passwordHash(), roles).with(User.ADMIN_ROLE));
     }
 
-    private AccessOutcome grant(User user, String role) {
+    private void grant(User user, String role) {
         if (user.roles().contains(role)) {
-            return refused(
-                    new Phrase("user"),
-                    user.name(),
-                    new Phrase("it has the role {role} already").with("role", role));
+            throw refusal(
+                    user.name(), new Phrase("it has the role {role} already").with("role", role));
         }
         if (user.roles().size() >= ROLES_MAX) {
-            return refused(
-                    new Fault.TooLarge(new Phrase("roles of a user"), ROLES_MAX + 1L, ROLES_MAX));
+            throw FaultException.tooLarge(new Phrase("roles of a user"), ROLES_MAX + 1L, ROLES_MAX);
         }
         isClaimed |= role.equals(User.ADMIN_ROLE);
-        return put(user.with(role));
+        put(user.with(role));
     }
 
-    private AccessOutcome revoke(RevokeRole revoke) {
+    private void revoke(RevokeRole revoke) {
         String role = revoke.role();
         if (role.equals(User.ADMIN_ROLE) && revoke.user().map(this::isLastAdmin).orElse(false)) {
-            return refused(
-                    new Phrase("user"),
+            throw refusal(
                     revoke.user().get(),
                     new Phrase(
                             "this user is the last administrator; first run `pharos user add NAME"
@@ -194,7 +175,7 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
         }
         for (User user : users.values()) {
             if (revoke.user().map(user.name()::equals).orElse(true)) {
-                var _ = put(user.without(role));
+                put(user.without(role));
             }
         }
         if (revoke.user().isEmpty()) {
@@ -205,7 +186,6 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
                 permissions = permissions.without(permission);
             }
         }
-        return DONE;
     }
 
     private boolean isLastAdmin(String name) {
@@ -213,22 +193,20 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
                 && users.values().stream().filter(User::isAdmin).count() == 1;
     }
 
-    private AccessOutcome grant(Permission permission) {
+    private void grant(Permission permission) {
         if (!view().hasRole(permission.role())) {
-            return refused(new Fault.NotFound(new Phrase("role"), permission.role()));
+            throw FaultException.notFound(new Phrase("role"), permission.role());
         }
         if (permissions.size() >= PERMISSIONS_MAX && permissions.get(permission).isEmpty()) {
-            return refused(
-                    new Fault.TooLarge(
-                            Phrase.inContext("limit", "permissions"),
-                            PERMISSIONS_MAX + 1L,
-                            PERMISSIONS_MAX));
+            throw FaultException.tooLarge(
+                    Phrase.inContext("limit", "permissions"),
+                    PERMISSIONS_MAX + 1L,
+                    PERMISSIONS_MAX);
         }
         permissions = permissions.with(permission, permission);
-        return DONE;
     }
 
-    private AccessOutcome createToken(CreateToken create) {
+    private void createToken(CreateToken create) {
         var token =
                 new ApiToken(
                         create.name(),
@@ -238,38 +216,30 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
                         create.expiresMillis(),
                         ApiToken.Use.NEVER);
         if (tokens.get(token.name()).isPresent()) {
-            return refused(
+            throw FaultException.failedPrecondition(
                     new Phrase("API token"),
                     token.name(),
                     new Phrase("it exists already; choose another name"));
         }
         if (users.get(token.user()).isPresent()) {
-            return refused(
+            throw FaultException.failedPrecondition(
                     new Phrase("API token"),
                     token.name(),
                     new Phrase("the user {user} exists already; choose another name")
                             .with("user", token.user()));
         }
-        if (tokens.size() >= TOKENS_MAX) {
-            return refused(
-                    new Fault.TooLarge(
-                            Phrase.inContext("limit", "API tokens"), TOKENS_MAX + 1L, TOKENS_MAX));
-        }
-        if (token.roles().size() > ROLES_MAX) {
-            return refused(
-                    new Fault.TooLarge(
-                            Phrase.inContext("limit", "roles"), token.roles().size(), ROLES_MAX));
-        }
+        FaultException.requireAtMost(
+                Phrase.inContext("limit", "API tokens"), tokens.size() + 1L, TOKENS_MAX);
+        FaultException.requireAtMost(
+                Phrase.inContext("limit", "roles"), token.roles().size(), ROLES_MAX);
         tokens = tokens.with(token.name(), token);
-        return DONE;
     }
 
-    private AccessOutcome revokeToken(String name) {
+    private void revokeToken(String name) {
         if (tokens.get(name).isEmpty()) {
-            return refused(new Fault.NotFound(new Phrase("API token"), name));
+            throw FaultException.notFound(new Phrase("API token"), name);
         }
         tokens = tokens.without(name);
-        return DONE;
     }
 
     private void recordUse(TokenUse used) {
@@ -278,17 +248,11 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
                 .ifPresent(token -> tokens = tokens.with(token.name(), token.with(used.use())));
     }
 
-    private AccessOutcome withUser(String name, Function<User, AccessOutcome> change) {
-        return users.get(name)
-                .map(change)
-                .orElseGet(() -> refused(new Fault.NotFound(new Phrase("user"), name)));
+    private User user(String name) {
+        return users.get(name).orElseThrow(() -> FaultException.notFound(new Phrase("user"), name));
     }
 
-    private static AccessOutcome refused(Phrase kind, Object name, Phrase reason) {
-        return refused(new Fault.FailedPrecondition(kind, name, reason));
-    }
-
-    private static AccessOutcome refused(Fault fault) {
-        return new AccessOutcome.Refused(fault);
+    private static FaultException refusal(String user, Phrase reason) {
+        return FaultException.failedPrecondition(new Phrase("user"), user, reason);
     }
 }

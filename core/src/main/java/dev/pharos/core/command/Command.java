@@ -10,8 +10,8 @@ public interface Command<O extends Outcome> {
     /**
      * Returns what this command requires and how it is logged.
      *
-     * <p>Do not add a default implementation. Each new command must declare its own feature level,
-     * or it could be sent to older releases that cannot read it.
+     * <p>Never give a fallback for unlisted commands. Each new command must declare its own feature
+     * level, or it could be sent to older releases that cannot read it.
      */
     Declaration declaration();
 

@@ -32,7 +32,23 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
 
     /** Returns an upper bound for the memory that this command adds to the state, in bytes. */
     default long bytes() {
-        return 0;
+        return switch (this) {
+            case Publish publish ->
+                    4 * MemorySize.NODE
+                            + MemorySize.of(publish.key().toString())
+                            + publish.content().bytes()
+                            + publish.metadata().bytes()
+                            + publish.gray().map(GrayRelease.Rule::bytes).orElse(0L)
+                            + 2 * publish.author().bytes();
+            case ChangeSet set -> set.steps().stream().mapToLong(Step::bytes).sum();
+            case ReplaceContents replace -> replace.replacements().bytes();
+            case LimitCapacity limit -> limit.scope().bytes();
+            case CreateNamespace(Namespace id, String name, String desc, _) ->
+                    NamespaceDefinition.bytes(id, name, desc);
+            case UpdateNamespace(Namespace id, String name, String desc, _, _) ->
+                    NamespaceDefinition.bytes(id, name, desc);
+            default -> 0;
+        };
     }
 
     /** Returns a copy of this command with the given time. */
@@ -60,6 +76,51 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
             case UpdateNamespace(var namespace, var name, var desc, var removed, _) ->
                     new UpdateNamespace(namespace, name, desc, removed, millis);
             case RemoveNamespace(var namespace, _) -> new RemoveNamespace(namespace, millis);
+        };
+    }
+
+    @Override
+    default Declaration declaration() {
+        return switch (this) {
+            case Publish publish -> ofConfig(publish.level(), publish.key(), publish::line);
+            case Remove(ConfigKey key, _, _) -> ofConfig(FIRST, key, () -> "remove config=" + key);
+            case RemoveGray(ConfigKey key, String name, _, _) ->
+                    ofConfig(FIRST, key, () -> "remove config=" + key + " gray=" + name);
+            case ChangeSet set ->
+                    new Declaration(
+                            set.level(),
+                            new Right.WriteAll(set.keys()),
+                            Audit.HISTORY,
+                            () -> "change configs=" + ConfigKey.brief(set.keys()));
+            case CancelPublication(long number, _) ->
+                    ofUpkeep(
+                            REVIEW,
+                            new Phrase("change requests"),
+                            "cancel-publication number=" + number);
+            case ReplaceContents _ ->
+                    ofUpkeep(FeatureLevel.ENCRYPTION, new Phrase("encryption"), "replace-contents");
+            case PurgeHistory _ -> ofUpkeep(FIRST, new Phrase("the history"), "purge-history");
+            case TrimHistory _ -> ofUpkeep(FIRST, new Phrase("the history"), "trim-history");
+            case LimitCapacity limit ->
+                    new Declaration(
+                            FIRST,
+                            new Right.Admin(new Phrase("capacities")),
+                            Audit.TRAIL,
+                            limit::describe);
+            case CreateNamespace(Namespace id, String name, _, _) ->
+                    ofNamespace(
+                            new Phrase("create-namespace id={id} name={name}")
+                                    .with("id", id)
+                                    .with("name", name));
+            case UpdateNamespace update when update.removed() ->
+                    new RemoveNamespace(update.namespace(), atMillis()).declaration();
+            case UpdateNamespace(Namespace id, String name, _, _, _) ->
+                    ofNamespace(
+                            new Phrase("update-namespace id={id} name={name}")
+                                    .with("id", id)
+                                    .with("name", name));
+            case RemoveNamespace(Namespace id, _) ->
+                    ofNamespace(new Phrase("remove-namespace id={id}").with("id", id));
         };
     }
 
@@ -92,26 +153,11 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
             return new Publish(key, other, metadata, gray, condition, author, atMillis);
         }
 
-        @Override
-        public long bytes() {
-            return 4 * MemorySize.NODE
-                    + MemorySize.of(key.toString())
-                    + content.bytes()
-                    + metadata.bytes()
-                    + gray.map(GrayRelease.Rule::bytes).orElse(0L)
-                    + 2 * author.bytes();
-        }
-
-        @Override
-        public Declaration declaration() {
-            return ofConfig(
-                    level(),
-                    key,
-                    () ->
-                            "publish config="
-                                    + key
-                                    + gray.map(rule -> " gray=" + rule.name()).orElse("")
-                                    + (key.isCipher() ? "" : " md5=" + content.md5()));
+        private String line() {
+            return "publish config="
+                    + key
+                    + gray.map(rule -> " gray=" + rule.name()).orElse("")
+                    + (key.isCipher() ? "" : " md5=" + content.md5());
         }
 
         private FeatureLevel level() {
@@ -179,23 +225,13 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
      * Removes the main version of a configuration, and keeps its gray releases. The command also
      * succeeds if no main version exists.
      */
-    record Remove(ConfigKey key, Author author, long atMillis) implements Step {
-        @Override
-        public Declaration declaration() {
-            return ofConfig(FIRST, key, () -> "remove config=" + key);
-        }
-    }
+    record Remove(ConfigKey key, Author author, long atMillis) implements Step {}
 
     /**
      * Removes a gray release by its name. Fails with {@code NotFound} if the gray release does not
      * exist.
      */
-    record RemoveGray(ConfigKey key, String name, Author author, long atMillis) implements Step {
-        @Override
-        public Declaration declaration() {
-            return ofConfig(FIRST, key, () -> "remove config=" + key + " gray=" + name);
-        }
-    }
+    record RemoveGray(ConfigKey key, String name, Author author, long atMillis) implements Step {}
 
     /**
      * Changes several configurations atomically. Fails with {@code Conflict} if a compare-and-set
@@ -227,24 +263,12 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
                     .toList();
         }
 
-        @Override
-        public long bytes() {
-            return steps.stream().mapToLong(Step::bytes).sum();
-        }
-
-        @Override
-        public Declaration declaration() {
-            FeatureLevel level =
-                    steps.stream()
-                            .map(step -> step.declaration().level())
-                            .filter(one -> one.number() > REVIEW.number())
-                            .findAny()
-                            .orElse(REVIEW);
-            return new Declaration(
-                    level,
-                    new Right.WriteAll(keys()),
-                    Audit.HISTORY,
-                    () -> "change configs=" + ConfigKey.brief(keys()));
+        private FeatureLevel level() {
+            return steps.stream()
+                    .map(step -> step.declaration().level())
+                    .filter(one -> one.number() > REVIEW.number())
+                    .findAny()
+                    .orElse(REVIEW);
         }
     }
 
@@ -253,48 +277,20 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
      * arrives later, it is refused. Fails with {@code FailedPrecondition} if the change set has
      * already been applied.
      */
-    record CancelPublication(long publication, long atMillis) implements ConfigCommand {
-        @Override
-        public Declaration declaration() {
-            return new Declaration(
-                    REVIEW,
-                    new Right.Admin(new Phrase("change requests")),
-                    Audit.LOG_FILE,
-                    () -> "cancel-publication number=" + publication);
-        }
-    }
+    record CancelPublication(long publication, long atMillis) implements ConfigCommand {}
 
     /**
      * Replaces the stored text of configurations with its encrypted or decrypted form, also in the
      * history. Clients still read the same text, so this does not count as a change of the
      * configurations.
      */
-    record ReplaceContents(Replacements replacements, long atMillis) implements ConfigCommand {
-        @Override
-        public long bytes() {
-            return replacements.bytes();
-        }
-
-        @Override
-        public Declaration declaration() {
-            return new Declaration(
-                    FeatureLevel.ENCRYPTION,
-                    new Right.Admin(new Phrase("encryption")),
-                    Audit.LOG_FILE,
-                    () -> "replace-contents");
-        }
-    }
+    record ReplaceContents(Replacements replacements, long atMillis) implements ConfigCommand {}
 
     /**
      * Removes the history rows that are older than {@code beforeMillis}, and keeps at most the
      * newest {@code keepMax} rows of each configuration.
      */
-    record PurgeHistory(long beforeMillis, int keepMax, long atMillis) implements ConfigCommand {
-        @Override
-        public Declaration declaration() {
-            return ofHistory(FIRST, "purge-history");
-        }
-    }
+    record PurgeHistory(long beforeMillis, int keepMax, long atMillis) implements ConfigCommand {}
 
     /**
      * Removes the oldest history rows of all configurations until the history is within both
@@ -305,26 +301,11 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
      * @param keepSize the maximum total size of the old contents that are stored for the rows, in
      *     bytes
      */
-    record TrimHistory(long keepBytes, long keepSize, long atMillis) implements ConfigCommand {
-        @Override
-        public Declaration declaration() {
-            return ofHistory(FIRST, "trim-history");
-        }
-    }
+    record TrimHistory(long keepBytes, long keepSize, long atMillis) implements ConfigCommand {}
 
     /** Sets the capacity of a group or a namespace. */
     record LimitCapacity(Capacity.Scope scope, Capacity.Update update, long atMillis)
             implements ConfigCommand {
-        @Override
-        public long bytes() {
-            return scope.bytes();
-        }
-
-        @Override
-        public Declaration declaration() {
-            return new Declaration(
-                    FIRST, new Right.Admin(new Phrase("capacities")), Audit.TRAIL, this::describe);
-        }
 
         private Phrase describe() {
             if (scope.kind() == Capacity.Kind.NAMESPACE) {
@@ -340,22 +321,7 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
      * Creates a namespace. Fails with {@code FailedPrecondition} if the namespace already exists.
      */
     record CreateNamespace(Namespace namespace, String name, String desc, long atMillis)
-            implements ConfigCommand {
-        @Override
-        public long bytes() {
-            return NamespaceDefinition.bytes(namespace, name, desc);
-        }
-
-        @Override
-        public Declaration declaration() {
-            return ofNamespace(
-                    FIRST,
-                    () ->
-                            new Phrase("create-namespace id={id} name={name}")
-                                    .with("id", namespace)
-                                    .with("name", name));
-        }
-    }
+            implements ConfigCommand {}
 
     /**
      * Changes the name and the description of a namespace. Fails with {@code NotFound} if the
@@ -370,47 +336,24 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
         public UpdateNamespace(Namespace namespace, String name, String desc, long atMillis) {
             this(namespace, name, desc, false, atMillis);
         }
-
-        @Override
-        public long bytes() {
-            return NamespaceDefinition.bytes(namespace, name, desc);
-        }
-
-        @Override
-        public Declaration declaration() {
-            return removed
-                    ? new RemoveNamespace(namespace, atMillis).declaration()
-                    : ofNamespace(
-                            FIRST,
-                            () ->
-                                    new Phrase("update-namespace id={id} name={name}")
-                                            .with("id", namespace)
-                                            .with("name", name));
-        }
     }
 
     /**
      * Removes a namespace, but not its services and configurations. The command also succeeds if
      * the namespace does not exist.
      */
-    record RemoveNamespace(Namespace namespace, long atMillis) implements ConfigCommand {
-        @Override
-        public Declaration declaration() {
-            return ofNamespace(
-                    FIRST, () -> new Phrase("remove-namespace id={id}").with("id", namespace));
-        }
-    }
+    record RemoveNamespace(Namespace namespace, long atMillis) implements ConfigCommand {}
 
     private static Declaration ofConfig(FeatureLevel level, ConfigKey key, Supplier<?> line) {
         return new Declaration(level, new Right.Write(Resource.of(key)), Audit.HISTORY, line);
     }
 
-    private static Declaration ofHistory(FeatureLevel level, String line) {
-        return new Declaration(
-                level, new Right.Admin(new Phrase("the history")), Audit.LOG_FILE, () -> line);
+    private static Declaration ofUpkeep(FeatureLevel level, Phrase subject, String line) {
+        return new Declaration(level, new Right.Admin(subject), Audit.LOG_FILE, () -> line);
     }
 
-    private static Declaration ofNamespace(FeatureLevel level, Supplier<?> line) {
-        return new Declaration(level, new Right.Admin(new Phrase("namespaces")), Audit.TRAIL, line);
+    private static Declaration ofNamespace(Phrase line) {
+        return new Declaration(
+                FIRST, new Right.Admin(new Phrase("namespaces")), Audit.TRAIL, () -> line);
     }
 }

@@ -6,63 +6,51 @@ import dev.pharos.core.command.Declaration.Audit;
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Right;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
-import java.util.Optional;
 
 /**
  * A command that controls the encryption or decryption of all stored configurations. The work is
  * divided into numbered rounds, and every node sends one {@link Report} in each round. A command
  * has no effect if it carries the number of a round that is already over.
  */
-public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done> {
-    /**
-     * The result of every encryption command.
-     *
-     * @param round the value of {@link EncryptionView#round} after the command was applied
-     */
-    record Done(long round) implements Outcome {
-        @Override
-        public Optional<Fault> refusal() {
-            return Optional.empty();
-        }
+public sealed interface EncryptionCommand extends Command<Outcome> {
+
+    @Override
+    default Declaration declaration() {
+        return switch (this) {
+            case Survey _ -> declare(FeatureLevel.ENCRYPTION, Audit.LOG_FILE, "survey-keys");
+            case Begin(String key) ->
+                    declare(
+                            FeatureLevel.ENCRYPTION,
+                            Audit.TRAIL,
+                            key.isEmpty()
+                                    ? new Phrase("stop-encryption")
+                                    : new Phrase("start-encryption key={key}").with("key", key));
+            case Report _ -> declare(FeatureLevel.ENCRYPTION, Audit.LOG_FILE, "report-keys");
+            case Advance advance ->
+                    declare(
+                            FeatureLevel.ENCRYPTION.storing(advance.trouble()),
+                            Audit.LOG_FILE,
+                            "advance-encryption");
+        };
     }
 
     /**
      * Starts a new round, in which every node must report the ids of its encryption keys again. The
      * reports of the previous round are discarded.
      */
-    record Survey() implements EncryptionCommand {
-        @Override
-        public Declaration declaration() {
-            return declare(Audit.LOG_FILE, "survey-keys");
-        }
-    }
+    record Survey() implements EncryptionCommand {}
 
     /**
      * Sets the key for new contents, and starts to convert the existing contents. An empty key id
      * means that contents are stored unencrypted.
      */
-    record Begin(String key) implements EncryptionCommand {
-        @Override
-        public Declaration declaration() {
-            return declare(
-                    Audit.TRAIL,
-                    key.isEmpty()
-                            ? new Phrase("stop-encryption")
-                            : new Phrase("start-encryption key={key}").with("key", key));
-        }
-    }
+    record Begin(String key) implements EncryptionCommand {}
 
     /**
      * A node reports that it has finished its work for this round, and lists its encryption keys.
      */
-    record Report(long round, EncryptionView.NodeKeys keys) implements EncryptionCommand {
-        @Override
-        public Declaration declaration() {
-            return declare(Audit.LOG_FILE, "report-keys");
-        }
-    }
+    record Report(long round, EncryptionView.NodeKeys keys) implements EncryptionCommand {}
 
     /**
      * Moves the encryption or decryption of the stored contents to another phase, or records a
@@ -70,14 +58,6 @@ public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done
      */
     record Advance(long round, EncryptionView.Phase phase, String trouble)
             implements EncryptionCommand {
-        @Override
-        public Declaration declaration() {
-            return new Declaration(
-                    FeatureLevel.ENCRYPTION.storing(trouble),
-                    new Right.Admin(new Phrase("encryption")),
-                    Audit.LOG_FILE,
-                    () -> "advance-encryption");
-        }
 
         @Override
         public Advance inEnglish() {
@@ -85,11 +65,7 @@ public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done
         }
     }
 
-    private static Declaration declare(Audit audit, Object line) {
-        return new Declaration(
-                FeatureLevel.ENCRYPTION,
-                new Right.Admin(new Phrase("encryption")),
-                audit,
-                () -> line);
+    private static Declaration declare(FeatureLevel level, Audit audit, Object line) {
+        return new Declaration(level, new Right.Admin(new Phrase("encryption")), audit, () -> line);
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.core.encryption;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Subject;
 import dev.pharos.core.encryption.EncryptionCommand.Advance;
 import dev.pharos.core.encryption.EncryptionCommand.Begin;
@@ -27,7 +28,7 @@ public final class EncryptionState implements Subject.State<EncryptionCommand, E
     }
 
     @Override
-    public EncryptionCommand.Done apply(EncryptionCommand command) {
+    public Outcome apply(EncryptionCommand command) {
         view =
                 switch (command) {
                     case Survey _ -> view.nextRound(view.phase(), view.key(), view.trouble());
@@ -37,7 +38,7 @@ public final class EncryptionState implements Subject.State<EncryptionCommand, E
                     case Advance advance ->
                             advance.round() == view.round() ? advanced(advance) : view;
                 };
-        return new EncryptionCommand.Done(view.round());
+        return Outcome.DONE;
     }
 
     private EncryptionView with(NodeKeys keys) {

@@ -26,6 +26,10 @@ public record LinkView(ImmutableTreeMap<String, Entry> entries) {
             return new Entry(other, takeOverTerm, revision, synced);
         }
 
+        Entry takenOver(long term) {
+            return new Entry(link, term, revision, synced);
+        }
+
         public Entry withRevision(long other) {
             return new Entry(link, takeOverTerm, other, synced);
         }

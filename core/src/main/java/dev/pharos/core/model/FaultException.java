@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /**
  * The exception that services and their adapters throw to report a {@link Fault}. The state
- * machines in {@code core} return outcomes instead of throwing.
+ * machines in {@code core} return it as the outcome of a command.
  */
 public final class FaultException extends RuntimeException implements Phrase.Source {
     private static final long serialVersionUID = 1L;
@@ -55,6 +55,10 @@ public final class FaultException extends RuntimeException implements Phrase.Sou
         return new FaultException(new Fault.FailedPrecondition(kind, name, reason));
     }
 
+    public static FaultException failedPrecondition(Fault.Topic topic, Object name, Phrase reason) {
+        return new FaultException(new Fault.FailedPrecondition(topic, name, reason));
+    }
+
     public static FaultException denied(Phrase action, Object resource) {
         return new FaultException(new Fault.Denied(action, Phrase.of(resource)));
     }
@@ -62,6 +66,13 @@ public final class FaultException extends RuntimeException implements Phrase.Sou
     public static void throwIfPresent(Optional<Fault> fault) {
         if (fault.isPresent()) {
             throw new FaultException(fault.get());
+        }
+    }
+
+    /** Throws a {@code TooLarge} fault if a size exceeds its limit. */
+    public static void requireAtMost(Object field, long size, long limit) {
+        if (size > limit) {
+            throw tooLarge(field, size, limit);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.core.naming;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
@@ -129,27 +130,24 @@ public final class EphemeralServices {
         this.removesExpired = removesExpired;
     }
 
-    NamingOutcome apply(EphemeralCommand command) {
-        return switch (command) {
+    Outcome apply(EphemeralCommand command) {
+        switch (command) {
             case Register register -> register(register);
             case Deregister deregister -> {
                 withdraw(deregister.client(), deregister.service(), false);
                 removeOrphans(deregister.service(), deregister.earlierAddresses());
-                yield NamingOutcome.DONE;
             }
-            case Renew renew -> renew(renew);
-            case Disconnect disconnect -> {
-                servicesOf(disconnect.client(), disconnect.after())
-                        .limit(disconnect.max())
-                        .toList()
-                        .forEach(name -> endConnection(disconnect, name));
-                yield NamingOutcome.DONE;
+            case Renew renew -> {
+                return renew(renew);
             }
-            case Sweep sweep -> {
-                sweep(sweep.atMillis());
-                yield NamingOutcome.DONE;
-            }
-        };
+            case Disconnect disconnect ->
+                    servicesOf(disconnect.client(), disconnect.after())
+                            .limit(disconnect.max())
+                            .toList()
+                            .forEach(name -> endConnection(disconnect, name));
+            case Sweep sweep -> sweep(sweep.atMillis());
+        }
+        return Outcome.DONE;
     }
 
     /**
@@ -385,10 +383,10 @@ public final class EphemeralServices {
         return service;
     }
 
-    private NamingOutcome register(Register register) {
+    private void register(Register register) {
         if (register.instances().isEmpty()) {
             withdraw(register.client(), register.service(), false);
-            return NamingOutcome.DONE;
+            return;
         }
         ServiceState service = service(register.service());
         register.instances().forEach(one -> service.idleSinceMillis.remove(one.address()));
@@ -396,7 +394,7 @@ public final class EphemeralServices {
         if (known != null && isRepeated(service, known, register)) {
             known.lastHeardMillis = register.atMillis();
             known.lastContactMillis = register.atMillis();
-            return NamingOutcome.DONE;
+            return;
         }
         ClientRegistration registration =
                 new ClientRegistration(
@@ -412,7 +410,6 @@ public final class EphemeralServices {
         if (!orphans.isEmpty() && removeOrphans(service.name, addresses(register.instances()))) {
             registration.reconnectedMillis = register.atMillis();
         }
-        return NamingOutcome.DONE;
     }
 
     /**
@@ -555,12 +552,12 @@ public final class EphemeralServices {
         }
     }
 
-    private NamingOutcome renew(Renew renew) {
+    private Outcome renew(Renew renew) {
         ServiceState service = services.get(renew.service());
         ClientRegistration registration =
                 service == null ? null : service.ephemeral.get(renew.client());
         if (service == null || registration == null) {
-            return new NamingOutcome.Refused(
+            return new Outcome.Refused(
                     new Fault.NotFound(new Phrase("instance of"), renew.client().value()));
         }
         registration.lastHeardMillis = Math.max(registration.lastHeardMillis, renew.atMillis());
@@ -570,7 +567,7 @@ public final class EphemeralServices {
             changed.add(renew.service());
             registrationListener.changed(renew.service(), renew.client(), false);
         }
-        return NamingOutcome.DONE;
+        return Outcome.DONE;
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.pharos.core.naming;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
@@ -157,16 +158,16 @@ public final class NamingState {
         this.ephemeralServices = new EphemeralServices(services, changed, total, removesExpired);
     }
 
-    public NamingOutcome apply(EphemeralCommand command) {
-        NamingOutcome outcome = ephemeralServices.apply(command);
+    public Outcome apply(EphemeralCommand command) {
+        Outcome outcome = ephemeralServices.apply(command);
         if (command instanceof EphemeralCommand.Sweep sweep) {
             removeEmpty(sweep.atMillis());
         }
         return outcome;
     }
 
-    public NamingOutcome apply(PersistentCommand command) {
-        return persistentServices.apply(command);
+    public Outcome apply(PersistentCommand command) {
+        return Outcome.of(() -> persistentServices.apply(command));
     }
 
     /** Returns the durable state. */

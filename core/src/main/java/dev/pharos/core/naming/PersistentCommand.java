@@ -7,6 +7,7 @@ import static dev.pharos.core.naming.Instance.Address.listed;
 
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Declaration;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.Phrase;
@@ -25,7 +26,7 @@ import java.util.function.Supplier;
  * differ between nodes. If a change depends on them, the caller must check them before it appends
  * the command to the Raft log.
  */
-public sealed interface PersistentCommand extends Command<NamingOutcome> {
+public sealed interface PersistentCommand extends Command<Outcome> {
 
     /** Returns an upper bound for the memory that this command adds to the state, in bytes. */
     default long bytes() {
@@ -38,6 +39,144 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
      */
     sealed interface OfService extends PersistentCommand {
         ServiceName service();
+
+        @Override
+        default long bytes() {
+            return switch (this) {
+                case Persist persist -> withService(persist.instance().bytes());
+                case CreateService create -> withService(create.definition().bytes());
+                case UpdateService update -> withService(update.definition().bytes());
+                case UpdateCluster update -> withService(update.cluster().bytes());
+                case OverrideInstances all ->
+                        withService(all.targets().size() * all.override().bytes());
+                case AdjustOverride adjust ->
+                        withService(
+                                InstanceOverride.NONE.bytes()
+                                        + adjust.metadata().map(MemorySize::of).orElse(0L));
+                case MergeMetadata merge ->
+                        withService(
+                                merge.targets().size()
+                                        * (InstanceOverride.NONE.bytes()
+                                                + MemorySize.of(merge.metadata())));
+                case Unpersist _,
+                        RemoveService _,
+                        DropMetadata _,
+                        RemoveOverrides _,
+                        MarkHealth _ ->
+                        0;
+            };
+        }
+
+        private long withService(long bytes) {
+            return ServiceState.bytes(service()) + bytes;
+        }
+
+        @Override
+        default Declaration declaration() {
+            return switch (this) {
+                case Persist(_, Instance instance) ->
+                        logged(
+                                "register",
+                                () -> listed(List.of(instance.address())) + " ephemeral=false");
+                case Unpersist(_, String ip, int port) ->
+                        logged(
+                                "deregister",
+                                () -> " instance=" + ip + ":" + port + " ephemeral=false");
+                case MarkHealth(_, Instance.Address target, boolean healthy) ->
+                        logged(
+                                "mark-health",
+                                () -> listed(List.of(target)) + " healthy=" + healthy);
+                case CreateService(ServiceName service, _) ->
+                        audited(
+                                () ->
+                                        new Phrase("create-service service={service}")
+                                                .with("service", service));
+                case UpdateService(ServiceName service, _) ->
+                        audited(
+                                () ->
+                                        new Phrase("update-service service={service}")
+                                                .with("service", service));
+                case RemoveService(ServiceName service) ->
+                        audited(
+                                () ->
+                                        new Phrase("remove-service service={service}")
+                                                .with("service", service));
+                case UpdateCluster(ServiceName service, InstanceCluster cluster) ->
+                        audited(
+                                () ->
+                                        new Phrase(
+                                                        "update-cluster service={service}"
+                                                                + " cluster={cluster}")
+                                                .with("service", service)
+                                                .with("cluster", cluster.name()));
+                case OverrideInstances all when all.override().equals(InstanceOverride.NONE) ->
+                        audited(
+                                () ->
+                                        about(
+                                                new Phrase(
+                                                        "remove-override service={service}"
+                                                                + " {instances}"),
+                                                all.targets()));
+                case OverrideInstances all ->
+                        audited(
+                                () ->
+                                        about(
+                                                overriding(
+                                                        all.override().enabled(),
+                                                        all.override().weight()),
+                                                all.targets()));
+                case AdjustOverride adjust ->
+                        audited(
+                                () ->
+                                        about(
+                                                overriding(adjust.enabled(), adjust.weight()),
+                                                List.of(adjust.target())));
+                case MergeMetadata merge ->
+                        audited(
+                                () ->
+                                        about(
+                                                        new Phrase(
+                                                                "merge-metadata service={service}"
+                                                                        + " {instances}"
+                                                                        + " keys={keys}"),
+                                                        merge.targets())
+                                                .with("keys", merge.metadata().size()));
+                case DropMetadata drop ->
+                        audited(
+                                () ->
+                                        about(
+                                                        new Phrase(
+                                                                "drop-metadata service={service}"
+                                                                        + " {instances}"
+                                                                        + " keys={keys}"),
+                                                        drop.targets())
+                                                .with("keys", drop.keys().size()));
+                case RemoveOverrides remove ->
+                        audited(
+                                () ->
+                                        new Phrase(
+                                                        "forget-overrides service={service}"
+                                                                + " instances={count}")
+                                                .with("service", service())
+                                                .with("count", remove.expected().size()));
+            };
+        }
+
+        private Declaration logged(String verb, Supplier<String> rest) {
+            return new Declaration(
+                    FIRST,
+                    new Right.Write(Resource.of(service())),
+                    LOG_FILE,
+                    () -> verb + " service=" + service() + rest.get());
+        }
+
+        private Declaration audited(Supplier<Phrase> line) {
+            return new Declaration(FIRST, new Right.Write(Resource.of(service())), TRAIL, line);
+        }
+
+        private Phrase about(Phrase template, List<Instance.Address> targets) {
+            return template.with("service", service()).with("instances", describe(targets));
+        }
     }
 
     /**
@@ -57,90 +196,25 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
     }
 
     /** Registers a persistent instance. It replaces any persistent instance at the same address. */
-    record Persist(ServiceName service, Instance instance) implements OfService {
-        @Override
-        public long bytes() {
-            return ServiceState.bytes(service) + instance.bytes();
-        }
-
-        @Override
-        public Declaration declaration() {
-            return logged(
-                    this,
-                    "register",
-                    () -> listed(List.of(instance.address())) + " ephemeral=false");
-        }
-    }
+    record Persist(ServiceName service, Instance instance) implements OfService {}
 
     /** Deregisters a persistent instance. */
-    record Unpersist(ServiceName service, String ip, int port) implements OfService {
-        @Override
-        public Declaration declaration() {
-            return logged(
-                    this, "deregister", () -> " instance=" + ip + ":" + port + " ephemeral=false");
-        }
-    }
+    record Unpersist(ServiceName service, String ip, int port) implements OfService {}
 
     /** Creates a service without instances. */
-    record CreateService(ServiceName service, ServiceDefinition definition) implements OfService {
-        @Override
-        public long bytes() {
-            return ServiceState.bytes(service) + definition.bytes();
-        }
-
-        @Override
-        public Declaration declaration() {
-            return audited(
-                    this,
-                    () -> new Phrase("create-service service={service}").with("service", service));
-        }
-    }
+    record CreateService(ServiceName service, ServiceDefinition definition) implements OfService {}
 
     /**
      * Replaces the definition of a service, but keeps its cluster settings. Creates the definition
      * if the service has none.
      */
-    record UpdateService(ServiceName service, ServiceDefinition definition) implements OfService {
-        @Override
-        public long bytes() {
-            return ServiceState.bytes(service) + definition.bytes();
-        }
-
-        @Override
-        public Declaration declaration() {
-            return audited(
-                    this,
-                    () -> new Phrase("update-service service={service}").with("service", service));
-        }
-    }
+    record UpdateService(ServiceName service, ServiceDefinition definition) implements OfService {}
 
     /** Deletes a service. */
-    record RemoveService(ServiceName service) implements OfService {
-        @Override
-        public Declaration declaration() {
-            return audited(
-                    this,
-                    () -> new Phrase("remove-service service={service}").with("service", service));
-        }
-    }
+    record RemoveService(ServiceName service) implements OfService {}
 
     /** Replaces the settings of one cluster of a service. */
-    record UpdateCluster(ServiceName service, InstanceCluster cluster) implements OfService {
-        @Override
-        public long bytes() {
-            return ServiceState.bytes(service) + cluster.bytes();
-        }
-
-        @Override
-        public Declaration declaration() {
-            return audited(
-                    this,
-                    () ->
-                            new Phrase("update-cluster service={service} cluster={cluster}")
-                                    .with("service", service)
-                                    .with("cluster", cluster.name()));
-        }
-    }
+    record UpdateCluster(ServiceName service, InstanceCluster cluster) implements OfService {}
 
     /**
      * Sets the weight, enabled state and metadata of the instances at these addresses. Replaces
@@ -151,24 +225,6 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
             implements OfService {
         public OverrideInstances {
             targets = List.copyOf(targets);
-        }
-
-        @Override
-        public long bytes() {
-            return ServiceState.bytes(service) + targets.size() * override.bytes();
-        }
-
-        @Override
-        public Declaration declaration() {
-            return audited(
-                    this,
-                    () ->
-                            (override.equals(InstanceOverride.NONE)
-                                            ? new Phrase(
-                                                    "remove-override service={service} {instances}")
-                                            : overriding(override.enabled(), override.weight()))
-                                    .with("service", service)
-                                    .with("instances", describe(targets)));
         }
     }
 
@@ -190,23 +246,6 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
                     weight.or(before::weight),
                     metadata.orElse(before.metadata()));
         }
-
-        @Override
-        public long bytes() {
-            return ServiceState.bytes(service)
-                    + InstanceOverride.NONE.bytes()
-                    + metadata.map(MemorySize::of).orElse(0L);
-        }
-
-        @Override
-        public Declaration declaration() {
-            return audited(
-                    this,
-                    () ->
-                            overriding(enabled, weight)
-                                    .with("service", service)
-                                    .with("instances", describe(List.of(target))));
-        }
     }
 
     /**
@@ -220,23 +259,6 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
         public MergeMetadata {
             targets = List.copyOf(targets);
         }
-
-        @Override
-        public long bytes() {
-            long each = InstanceOverride.NONE.bytes() + MemorySize.of(metadata);
-            return ServiceState.bytes(service) + targets.size() * each;
-        }
-
-        @Override
-        public Declaration declaration() {
-            return audited(
-                    this,
-                    () ->
-                            new Phrase("merge-metadata service={service} {instances} keys={keys}")
-                                    .with("service", service)
-                                    .with("instances", describe(targets))
-                                    .with("keys", metadata.size()));
-        }
     }
 
     /**
@@ -247,17 +269,6 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
         public DropMetadata {
             targets = List.copyOf(targets);
             keys = List.copyOf(keys);
-        }
-
-        @Override
-        public Declaration declaration() {
-            return audited(
-                    this,
-                    () ->
-                            new Phrase("drop-metadata service={service} {instances} keys={keys}")
-                                    .with("service", service)
-                                    .with("instances", describe(targets))
-                                    .with("keys", keys.size()));
         }
     }
 
@@ -274,39 +285,11 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
         public RemoveOverrides {
             expected = Collections.unmodifiableNavigableMap(new TreeMap<>(expected));
         }
-
-        @Override
-        public Declaration declaration() {
-            return audited(
-                    this,
-                    () ->
-                            new Phrase("forget-overrides service={service} instances={count}")
-                                    .with("service", service)
-                                    .with("count", expected.size()));
-        }
     }
 
     /** Sets the health of a persistent instance, as a result of health checks. */
     record MarkHealth(ServiceName service, Instance.Address target, boolean healthy)
-            implements OfService {
-        @Override
-        public Declaration declaration() {
-            return logged(
-                    this, "mark-health", () -> listed(List.of(target)) + " healthy=" + healthy);
-        }
-    }
-
-    private static Declaration logged(OfService command, String verb, Supplier<String> rest) {
-        return new Declaration(
-                FIRST,
-                new Right.Write(Resource.of(command.service())),
-                LOG_FILE,
-                () -> verb + " service=" + command.service() + rest.get());
-    }
-
-    private static Declaration audited(OfService command, Supplier<Phrase> line) {
-        return new Declaration(FIRST, new Right.Write(Resource.of(command.service())), TRAIL, line);
-    }
+            implements OfService {}
 
     /**
      * Returns the template for a new override, with the placeholders {@code service} and {@code

@@ -3,8 +3,8 @@ package dev.pharos.core.naming;
 import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.NamingState.Snapshot.DurableService;
@@ -53,8 +53,9 @@ final class PersistentServices {
         this.total = total;
     }
 
-    NamingOutcome apply(PersistentCommand command) {
-        return switch (command) {
+    /** Applies a command. Throws a {@code FaultException} if the command is refused. */
+    void apply(PersistentCommand command) {
+        switch (command) {
             case Persist persist -> persist(persist);
             case Unpersist unpersist -> unpersist(unpersist);
             case CreateService create -> create(create);
@@ -73,16 +74,10 @@ final class PersistentServices {
                             drop.service(),
                             drop.targets(),
                             all -> drop.keys().forEach(all::remove));
-            case RemoveOverrides remove -> {
-                removeOverrides(remove);
-                yield NamingOutcome.DONE;
-            }
+            case RemoveOverrides remove -> removeOverrides(remove);
             case MarkHealth mark -> markHealth(mark);
-            case ChangeSetting set -> {
-                settings.set(set.setting(), set.value());
-                yield NamingOutcome.DONE;
-            }
-        };
+            case ChangeSetting set -> settings.set(set.setting(), set.value());
+        }
     }
 
     EffectiveNamingSettings settings() {
@@ -118,58 +113,52 @@ final class PersistentServices {
         }
     }
 
-    private NamingOutcome persist(Persist persist) {
+    private void persist(Persist persist) {
         ServiceState service = service(persist.service());
         Instance instance = persist.instance();
         service.idleSinceMillis.remove(instance.address());
         if (service.putPersistent(instance)) {
             changed.add(persist.service());
         }
-        return NamingOutcome.DONE;
     }
 
-    private NamingOutcome unpersist(Unpersist unpersist) {
+    private void unpersist(Unpersist unpersist) {
         ServiceState service = services.get(unpersist.service());
         if (service != null && service.removePersistent(unpersist.ip(), unpersist.port())) {
             changed.add(unpersist.service());
         }
-        return NamingOutcome.DONE;
     }
 
-    private NamingOutcome create(CreateService create) {
+    private void create(CreateService create) {
         ServiceState known = services.get(create.service());
         if (known != null && (known.created || !known.persistent.isEmpty())) {
-            return refused(
-                    new Fault.FailedPrecondition(
-                            Topic.SERVICE,
-                            create.service().grouped(),
-                            new Phrase("it exists already")));
+            throw FaultException.failedPrecondition(
+                    Topic.SERVICE, create.service().grouped(), new Phrase("it exists already"));
         }
         ServiceState service = service(create.service());
         service.created = true;
         service.setDefinition(create.definition());
-        return markChanged(create.service());
+        changed.add(create.service());
     }
 
-    private NamingOutcome update(UpdateService update) {
+    private void update(UpdateService update) {
         ServiceState service = service(update.service());
         ServiceDefinition before =
                 Objects.requireNonNullElse(service.definition(), ServiceDefinition.DEFAULT);
         service.setDefinition(update.definition().withClusters(before.clusters()));
-        return markChanged(update.service());
+        changed.add(update.service());
     }
 
-    private NamingOutcome remove(ServiceName name) {
+    private void remove(ServiceName name) {
         ServiceState service = services.get(name);
         if (service == null) {
-            return refused(new Fault.NotFound(Topic.SERVICE, name.grouped()));
+            throw FaultException.notFound(Topic.SERVICE, name.grouped());
         }
         if (!service.persistent.isEmpty()) {
-            return refused(
-                    new Fault.FailedPrecondition(
-                            Topic.SERVICE,
-                            name.grouped(),
-                            new Phrase("it has instances; deregister them first")));
+            throw FaultException.failedPrecondition(
+                    Topic.SERVICE,
+                    name.grouped(),
+                    new Phrase("it has instances; deregister them first"));
         }
         service.created = false;
         service.setDefinition(null);
@@ -177,27 +166,27 @@ final class PersistentServices {
         if (service.isDisposable()) {
             services.remove(name);
         }
-        return markChanged(name);
+        changed.add(name);
     }
 
-    private NamingOutcome updateCluster(UpdateCluster update) {
+    private void updateCluster(UpdateCluster update) {
         ServiceState service = service(update.service());
         ServiceDefinition before =
                 Objects.requireNonNullElse(service.definition(), ServiceDefinition.DEFAULT);
         NavigableMap<String, InstanceCluster> clusters = new TreeMap<>(before.clusters());
         clusters.put(update.cluster().name(), update.cluster());
         service.setDefinition(before.withClusters(clusters));
-        return markChanged(update.service());
+        changed.add(update.service());
     }
 
-    private NamingOutcome changeMetadata(
+    private void changeMetadata(
             ServiceName name,
             List<Instance.Address> targets,
             Consumer<Map<String, String>> change) {
-        return changeOverrides(name, targets, before -> before.changeMetadata(change));
+        changeOverrides(name, targets, before -> before.changeMetadata(change));
     }
 
-    private NamingOutcome changeOverrides(
+    private void changeOverrides(
             ServiceName name,
             Iterable<Instance.Address> targets,
             UnaryOperator<InstanceOverride> change) {
@@ -205,19 +194,18 @@ final class PersistentServices {
         for (Instance.Address target : targets) {
             if (service.overrides.size() >= OVERRIDES_MAX
                     && !service.overrides.containsKey(target)) {
-                return refused(
-                        new Fault.TooLarge(
-                                new Phrase(
-                                                "number of instances with an override (a weight,"
-                                                        + " enabled state or metadata set by an"
-                                                        + " operator) in {service}")
-                                        .with("service", name.grouped()),
-                                OVERRIDES_MAX + 1L,
-                                OVERRIDES_MAX));
+                throw FaultException.tooLarge(
+                        new Phrase(
+                                        "number of instances with an override (a weight,"
+                                                + " enabled state or metadata set by an"
+                                                + " operator) in {service}")
+                                .with("service", name.grouped()),
+                        OVERRIDES_MAX + 1L,
+                        OVERRIDES_MAX);
             }
             service.setOverride(target, change.apply(service.findOverride(target)));
         }
-        return markChanged(name);
+        changed.add(name);
     }
 
     private void removeOverrides(RemoveOverrides remove) {
@@ -233,28 +221,17 @@ final class PersistentServices {
         }
     }
 
-    private NamingOutcome markHealth(MarkHealth mark) {
+    private void markHealth(MarkHealth mark) {
         ServiceState service = services.get(mark.service());
         ClientId client = ClientId.address(mark.target().ip(), mark.target().port(), false);
         Instance instance = service == null ? null : service.persistent.get(client);
         if (service == null || instance == null) {
-            return refused(
-                    new Fault.NotFound(
-                            Topic.INSTANCE, mark.target().ip() + ":" + mark.target().port()));
+            throw FaultException.notFound(
+                    Topic.INSTANCE, mark.target().ip() + ":" + mark.target().port());
         }
         if (instance.healthy() != mark.healthy()) {
             service.putPersistent(instance.withHealthy(mark.healthy()));
             changed.add(mark.service());
         }
-        return NamingOutcome.DONE;
-    }
-
-    private NamingOutcome markChanged(ServiceName name) {
-        changed.add(name);
-        return NamingOutcome.DONE;
-    }
-
-    private static NamingOutcome refused(Fault fault) {
-        return new NamingOutcome.Refused(fault);
     }
 }

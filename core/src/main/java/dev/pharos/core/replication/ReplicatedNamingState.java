@@ -1,12 +1,12 @@
 package dev.pharos.core.replication;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.GracePeriod;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.NamingState.Registrations.Registration;
 import dev.pharos.core.replication.LiveNodes.Presence;
@@ -108,7 +108,7 @@ public final class ReplicatedNamingState {
      * @param writes the writes, which are sent back to the node that forwarded the command, so that
      *     it sees the change immediately
      */
-    public record AppliedCommand(NamingOutcome outcome, List<Delta> writes) {
+    public record AppliedCommand(Outcome outcome, List<Delta> writes) {
         public AppliedCommand {
             writes = List.copyOf(writes);
         }
@@ -149,8 +149,8 @@ public final class ReplicatedNamingState {
         map.startWriting(incarnation, newest + COUNT_LEAP);
     }
 
-    public NamingOutcome apply(EphemeralCommand command) {
-        NamingOutcome outcome = naming.apply(command);
+    public Outcome apply(EphemeralCommand command) {
+        Outcome outcome = naming.apply(command);
         if (incarnation != null) {
             writeChanges(command.atMillis());
             if (command instanceof EphemeralCommand.Sweep sweep) {
@@ -174,11 +174,11 @@ public final class ReplicatedNamingState {
      * @param registered the result of an earlier call to {@link #findRegistration}. The
      *     deregistration is skipped if that result has changed.
      */
-    public NamingOutcome deregister(Deregister command, Optional<WriteId> registered) {
+    public Outcome deregister(Deregister command, Optional<WriteId> registered) {
         return findRegistration(new RegistrationKey(command.service(), command.client()))
                         .equals(registered)
                 ? apply(command)
-                : NamingOutcome.DONE;
+                : Outcome.DONE;
     }
 
     /**
@@ -187,7 +187,7 @@ public final class ReplicatedNamingState {
      */
     public AppliedCommand applyForwarded(EphemeralCommand command) {
         int before = map.pendingWrites();
-        NamingOutcome outcome = apply(command);
+        Outcome outcome = apply(command);
         return new AppliedCommand(outcome, map.pendingWrites(before));
     }
 

@@ -3,6 +3,8 @@ package dev.pharos.core.review;
 import dev.pharos.core.config.ContentMapping;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import java.util.ArrayList;
@@ -122,6 +124,11 @@ public record ChangeRequest(
     public ChangeRequest map(ContentMapping mapping) {
         return new ChangeRequest(
                 id, namespace, status, revision, proposal.map(mapping), reverts, events);
+    }
+
+    /** Returns the error for an operation that this request does not allow. */
+    public FaultException refusal(Phrase reason) {
+        return FaultException.failedPrecondition(Fault.Topic.REQUEST, id, reason);
     }
 
     ChangeRequest with(Status next) {

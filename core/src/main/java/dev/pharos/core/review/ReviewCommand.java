@@ -6,6 +6,7 @@ import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Declaration;
 import dev.pharos.core.command.Declaration.Audit;
 import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.config.Replacements;
@@ -14,7 +15,6 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest.Proposal;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * A command that modifies a change request, or the protection or syntax check of a namespace.
@@ -23,9 +23,83 @@ import java.util.function.Supplier;
  * check the caller's permissions. The required permissions depend on the configurations in the
  * change request, but a command contains only the request's id.
  */
-public sealed interface ReviewCommand extends Command<ReviewOutcome> {
+public sealed interface ReviewCommand extends Command<Outcome> {
 
     AuditStamp by();
+
+    @Override
+    default Declaration declaration() {
+        return switch (this) {
+            case Create create -> ofProposal(create.proposal(), Audit.TRAIL);
+            case CreateAndPublish both -> ofProposal(both.create().proposal(), Audit.LOG_FILE);
+            case Revise revise -> ofProposal(revise.proposal(), Audit.TRAIL);
+            case Approve _, Reject _, Withdraw _, RecordRelease _ -> ofRequest(REVIEW, Audit.TRAIL);
+            case Comment _, BeginPublication _ -> ofRequest(REVIEW, Audit.LOG_FILE);
+            case EndPublication end ->
+                    ofRequest(REVIEW.storing(end.failure().orElse("")), Audit.LOG_FILE);
+            case ReplaceContents _ ->
+                    new Declaration(
+                            FeatureLevel.ENCRYPTION,
+                            new Right.Admin(new Phrase("encryption")),
+                            Audit.LOG_FILE,
+                            this::line);
+            case Protect _, Unprotect _ -> ofNamespace(REVIEW);
+            case SetSyntaxCheck _ -> ofNamespace(FeatureLevel.SYNTAX_CHECKS);
+        };
+    }
+
+    private Declaration ofProposal(Proposal proposal, Audit audit) {
+        return new Declaration(REVIEW, new Right.WriteAll(proposal.keys()), audit, this::line);
+    }
+
+    private Declaration ofRequest(FeatureLevel level, Audit audit) {
+        return new Declaration(level, new Right.Anyone(), audit, this::line);
+    }
+
+    private Declaration ofNamespace(FeatureLevel level) {
+        return new Declaration(
+                level, new Right.Admin(new Phrase("namespaces")), Audit.TRAIL, this::line);
+    }
+
+    private Object line() {
+        return switch (this) {
+            case Create create -> create.describe();
+            case CreateAndPublish both -> both.create().describe();
+            case Revise revise ->
+                    new Phrase("revise request={id} configs={configs}")
+                            .with("id", revise.id())
+                            .with("configs", ConfigKey.briefPhrase(revise.proposal().keys()));
+            case Comment comment -> "comment request=" + comment.id();
+            case Approve approve ->
+                    new Phrase("approve request={id} revision={revision}")
+                            .with("id", approve.id())
+                            .with("revision", approve.revision())
+                            .plus(approve.remark());
+            case Reject reject -> new Phrase("reject request={id}").with("id", reject.id());
+            case Withdraw withdraw -> new Phrase("withdraw request={id}").with("id", withdraw.id());
+            case RecordRelease release ->
+                    new Phrase("gray-release request={id} to={rule}")
+                            .with("id", release.id())
+                            .with("rule", release.rule());
+            case BeginPublication begin -> "begin-publication request=" + begin.id();
+            case EndPublication end -> "end-publication number=" + end.number();
+            case ReplaceContents _ -> "replace-contents";
+            case Protect(Protection protection, _) ->
+                    protection.exemptRoles().isEmpty()
+                            ? new Phrase("protect-namespace id={id} exempt=[]")
+                                    .with("id", protection.namespace())
+                            : new Phrase("protect-namespace id={id} exempt=[{roles}]")
+                                    .with("id", protection.namespace())
+                                    .with("roles", Phrase.list(protection.exemptRoles()));
+            case Unprotect unprotect ->
+                    new Phrase("unprotect-namespace id={id}").with("id", unprotect.namespace());
+            case SetSyntaxCheck check ->
+                    (check.isOn()
+                                    ? new Phrase("check-syntax namespace={id} on")
+                                    : new Phrase("check-syntax namespace={id} off"))
+                            .with("id", check.namespace());
+        };
+    }
 
     /**
      * Creates a change request.
@@ -34,11 +108,6 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
      */
     record Create(Namespace namespace, Proposal proposal, long reverts, AuditStamp by)
             implements ReviewCommand {
-        @Override
-        public Declaration declaration() {
-            return new Declaration(
-                    REVIEW, new Right.WriteAll(proposal.keys()), Audit.TRAIL, this::describe);
-        }
 
         private Phrase describe() {
             Phrase configs = ConfigKey.briefPhrase(proposal.keys());
@@ -60,12 +129,6 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
         public AuditStamp by() {
             return create.by();
         }
-
-        @Override
-        public Declaration declaration() {
-            Declaration created = create.declaration();
-            return new Declaration(REVIEW, created.right(), Audit.LOG_FILE, created.line());
-        }
     }
 
     /**
@@ -73,27 +136,10 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
      * this.
      */
     record Revise(long id, int revision, Proposal proposal, AuditStamp by)
-            implements ReviewCommand {
-        @Override
-        public Declaration declaration() {
-            return new Declaration(
-                    REVIEW,
-                    new Right.WriteAll(proposal.keys()),
-                    Audit.TRAIL,
-                    () ->
-                            new Phrase("revise request={id} configs={configs}")
-                                    .with("id", id)
-                                    .with("configs", ConfigKey.briefPhrase(proposal.keys())));
-        }
-    }
+            implements ReviewCommand {}
 
     /** Adds a comment. */
-    record Comment(long id, String text, String place, AuditStamp by) implements ReviewCommand {
-        @Override
-        public Declaration declaration() {
-            return ofRequest(Audit.LOG_FILE, () -> "comment request=" + id);
-        }
-    }
+    record Comment(long id, String text, String place, AuditStamp by) implements ReviewCommand {}
 
     /** Approves a revision of a request. Authors cannot approve their own requests. */
     record Approve(long id, int revision, String reason, AuditStamp by) implements ReviewCommand {
@@ -107,56 +153,28 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
         public static final String REVOKED_TOKEN =
                 "A revoked API token made this request. The approver may have created that token.";
 
-        @Override
-        public Declaration declaration() {
-            Phrase remark =
-                    reason.startsWith(OWN_TOKEN)
-                            ? new Phrase(" own-token=true")
-                            : reason.startsWith(REVOKED_TOKEN)
-                                    ? new Phrase(" own-token=unknown")
-                                    : Phrase.EMPTY;
-            return ofRequest(
-                    Audit.TRAIL,
-                    () ->
-                            new Phrase("approve request={id} revision={revision}")
-                                    .with("id", id)
-                                    .with("revision", revision)
-                                    .plus(remark));
+        private Phrase remark() {
+            if (reason.startsWith(OWN_TOKEN)) {
+                return new Phrase(" own-token=true");
+            }
+            return reason.startsWith(REVOKED_TOKEN)
+                    ? new Phrase(" own-token=unknown")
+                    : Phrase.EMPTY;
         }
     }
 
     /** Rejects a request. It stays rejected until its author revises it. */
-    record Reject(long id, String reason, AuditStamp by) implements ReviewCommand {
-        @Override
-        public Declaration declaration() {
-            return ofRequest(Audit.TRAIL, () -> new Phrase("reject request={id}").with("id", id));
-        }
-    }
+    record Reject(long id, String reason, AuditStamp by) implements ReviewCommand {}
 
     /** Closes a request permanently without publishing it. */
-    record Withdraw(long id, AuditStamp by) implements ReviewCommand {
-        @Override
-        public Declaration declaration() {
-            return ofRequest(Audit.TRAIL, () -> new Phrase("withdraw request={id}").with("id", id));
-        }
-    }
+    record Withdraw(long id, AuditStamp by) implements ReviewCommand {}
 
     /**
      * Records that a revision of a change request is now running as a gray release. {@code rule}
      * says which clients get it.
      */
     record RecordRelease(long id, int revision, String rule, AuditStamp by)
-            implements ReviewCommand {
-        @Override
-        public Declaration declaration() {
-            return ofRequest(
-                    Audit.TRAIL,
-                    () ->
-                            new Phrase("gray-release request={id} to={rule}")
-                                    .with("id", id)
-                                    .with("rule", rule));
-        }
-    }
+            implements ReviewCommand {}
 
     /**
      * Begins to publish a change request. Locks the request against further changes, and assigns a
@@ -165,12 +183,7 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
      * @param isExempt whether the user may publish without an approval in a protected namespace
      */
     record BeginPublication(long id, int revision, boolean isExempt, AuditStamp by)
-            implements ReviewCommand {
-        @Override
-        public Declaration declaration() {
-            return ofRequest(Audit.LOG_FILE, () -> "begin-publication request=" + id);
-        }
-    }
+            implements ReviewCommand {}
 
     /**
      * Records the result of an attempt to publish a change request. Does nothing if the result is
@@ -180,14 +193,6 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
      */
     record EndPublication(long number, Optional<String> failure, AuditStamp by)
             implements ReviewCommand {
-        @Override
-        public Declaration declaration() {
-            return new Declaration(
-                    REVIEW.storing(failure.orElse("")),
-                    new Right.Anyone(),
-                    Audit.LOG_FILE,
-                    () -> "end-publication number=" + number);
-        }
 
         @Override
         public EndPublication inEnglish() {
@@ -197,70 +202,21 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
     }
 
     /** Replaces the contents in requests with their encrypted or decrypted form. */
-    record ReplaceContents(Replacements replacements, AuditStamp by) implements ReviewCommand {
-        @Override
-        public Declaration declaration() {
-            return new Declaration(
-                    FeatureLevel.ENCRYPTION,
-                    new Right.Admin(new Phrase("encryption")),
-                    Audit.LOG_FILE,
-                    () -> "replace-contents");
-        }
-    }
+    record ReplaceContents(Replacements replacements, AuditStamp by) implements ReviewCommand {}
 
     /** Protects a namespace, or changes its protection. */
-    record Protect(Protection protection, AuditStamp by) implements ReviewCommand {
-        @Override
-        public Declaration declaration() {
-            return ofNamespace(
-                    () ->
-                            protection.exemptRoles().isEmpty()
-                                    ? new Phrase("protect-namespace id={id} exempt=[]")
-                                            .with("id", protection.namespace())
-                                    : new Phrase("protect-namespace id={id} exempt=[{roles}]")
-                                            .with("id", protection.namespace())
-                                            .with("roles", Phrase.list(protection.exemptRoles())));
-        }
-    }
+    record Protect(Protection protection, AuditStamp by) implements ReviewCommand {}
 
     /**
      * Removes the protection of a namespace. The command also succeeds if the namespace is not
      * protected.
      */
-    record Unprotect(Namespace namespace, AuditStamp by) implements ReviewCommand {
-        @Override
-        public Declaration declaration() {
-            return ofNamespace(
-                    () -> new Phrase("unprotect-namespace id={id}").with("id", namespace));
-        }
-    }
+    record Unprotect(Namespace namespace, AuditStamp by) implements ReviewCommand {}
 
     /**
      * Turns the syntax check of a namespace on or off. When it is on, even a direct publish without
      * a change request is checked.
      */
     record SetSyntaxCheck(Namespace namespace, boolean isOn, AuditStamp by)
-            implements ReviewCommand {
-        @Override
-        public Declaration declaration() {
-            return new Declaration(
-                    FeatureLevel.SYNTAX_CHECKS,
-                    new Right.Admin(new Phrase("namespaces")),
-                    Audit.TRAIL,
-                    () ->
-                            (isOn
-                                            ? new Phrase("check-syntax namespace={id} on")
-                                            : new Phrase("check-syntax namespace={id} off"))
-                                    .with("id", namespace));
-        }
-    }
-
-    private static Declaration ofRequest(Audit audit, Supplier<?> line) {
-        return new Declaration(REVIEW, new Right.Anyone(), audit, line);
-    }
-
-    private static Declaration ofNamespace(Supplier<?> line) {
-        return new Declaration(
-                REVIEW, new Right.Admin(new Phrase("namespaces")), Audit.TRAIL, line);
-    }
+            implements ReviewCommand {}
 }

@@ -1,11 +1,13 @@
 package dev.pharos.core.review;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest.Status;
 import dev.pharos.core.review.RequestEvent.Kind;
@@ -27,7 +29,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * The state machine of change requests and protected namespaces.
@@ -64,153 +65,142 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
     }
 
     @Override
-    public ReviewOutcome apply(ReviewCommand command) {
-        return switch (command) {
+    public Outcome apply(ReviewCommand command) {
+        ReviewView before = view;
+        try {
+            change(command);
+        } catch (FaultException e) {
+            view = before;
+            return new Outcome.Refused(e.fault());
+        }
+        if (command instanceof BeginPublication || command instanceof CreateAndPublish) {
+            Publication begun = view.publication().orElseThrow();
+            return new ReviewOutcome(begun.request(), begun.number());
+        }
+        return new ReviewOutcome(command instanceof Create ? view.counters().request() : 0, 0);
+    }
+
+    private void change(ReviewCommand command) {
+        switch (command) {
             case Create create -> create(create);
-            case CreateAndPublish both -> createAndPublish(both);
-            case Revise revise -> change(revise.id(), request -> revise(request, revise));
-            case Comment comment -> change(comment.id(), request -> comment(request, comment));
-            case Approve approve -> change(approve.id(), request -> approve(request, approve));
-            case Reject reject -> change(reject.id(), request -> reject(request, reject));
-            case Withdraw(long id, AuditStamp by) -> change(id, request -> withdraw(request, by));
-            case RecordRelease release -> change(release.id(), request -> record(request, release));
-            case BeginPublication begin -> change(begin.id(), request -> begin(request, begin));
-            case EndPublication end -> {
-                view.publication()
-                        .filter(running -> running.number() == end.number())
-                        .ifPresent(running -> end(running, end));
-                yield set(view);
+            case CreateAndPublish both ->
+                    begin(create(both.create()).with(Status.WITHDRAWN), both.isExempt(), both.by());
+            case Revise revise -> revise(request(revise.id()), revise);
+            case Comment comment -> comment(request(comment.id()), comment);
+            case Approve approve -> approve(request(approve.id()), approve);
+            case Reject(long id, String reason, AuditStamp by) -> {
+                ChangeRequest request = request(id);
+                requireStatus(request, Status.OPEN, Status.APPROVED);
+                set(request, Status.REJECTED, event(Kind.REJECTED, by, reason));
             }
+            case Withdraw(long id, AuditStamp by) -> {
+                ChangeRequest request = request(id);
+                requireStatus(request, Status.OPEN, Status.APPROVED, Status.REJECTED);
+                set(request, Status.WITHDRAWN, event(Kind.WITHDRAWN, by, ""));
+            }
+            case RecordRelease(long id, int revision, String rule, AuditStamp by) ->
+                    grow(waiting(id, revision).with(event(Kind.RELEASED, by, rule)));
+            case BeginPublication begin ->
+                    begin(waiting(begin.id(), begin.revision()), begin.isExempt(), begin.by());
+            case EndPublication end ->
+                    view.publication()
+                            .filter(running -> running.number() == end.number())
+                            .ifPresent(running -> end(running, end));
             case ReviewCommand.ReplaceContents replace -> {
                 for (ChangeRequest one : view.requests().values()) {
                     view = view.with(one.map(replace.replacements()));
                 }
-                yield set(view);
             }
-            case Protect protect -> set(view.with(protect.protection()));
-            case Unprotect unprotect -> set(view.unprotected(unprotect.namespace()));
+            case Protect protect -> view = view.with(protect.protection());
+            case Unprotect unprotect -> view = view.unprotected(unprotect.namespace());
             case ReviewCommand.SetSyntaxCheck check ->
-                    set(view.withSyntaxCheck(check.namespace(), check.isOn()));
-        };
+                    view = view.withSyntaxCheck(check.namespace(), check.isOn());
+        }
     }
 
-    private ReviewOutcome change(long id, Function<ChangeRequest, ReviewOutcome> change) {
+    private ChangeRequest request(long id) {
         return view.requests()
                 .get(id)
-                .map(change)
-                .orElseGet(() -> refused(new Fault.NotFound(Topic.REQUEST, Long.toString(id))));
+                .orElseThrow(() -> FaultException.notFound(Topic.REQUEST, id));
     }
 
-    private ReviewOutcome create(Create create) {
+    /** Returns a request that is open or approved, and that is at this revision. */
+    private ChangeRequest waiting(long id, int revision) {
+        ChangeRequest request = request(id);
+        requireStatus(request, Status.OPEN, Status.APPROVED);
+        requireRevision(request, revision);
+        return request;
+    }
+
+    private ChangeRequest create(Create create) {
         long id = view.counters().request() + 1;
-        ReviewOutcome stored = grow(created(id, create));
-        if (stored.refusal().isPresent()) {
-            return stored;
-        }
+        List<RequestEvent> events = List.of(event(Kind.CREATED, create.by(), ""));
+        grow(
+                new ChangeRequest(
+                        id,
+                        create.namespace(),
+                        Status.OPEN,
+                        1,
+                        create.proposal(),
+                        create.reverts(),
+                        events));
         view = view.with(new Counters(id, view.counters().publication()), view.publication());
-        return new ReviewOutcome.Done(id, 0);
+        return request(id);
     }
 
-    private ReviewOutcome revise(ChangeRequest request, Revise revise) {
+    private void revise(ChangeRequest request, Revise revise) {
         if (!request.author().equals(revise.by().author().user())) {
-            return refused(request, new Phrase("only its author can revise it"));
+            throw request.refusal(new Phrase("only its author can revise it"));
         }
         if (request.reverts() != 0) {
-            return refused(
-                    request,
+            throw request.refusal(
                     new Phrase(
                             "a rollback cannot be revised; withdraw it and create a new request"));
         }
-        RequestEvent event = event(Kind.REVISED, revise.by(), "");
-        return unless(request, Status.OPEN, Status.APPROVED, Status.REJECTED)
-                .or(() -> unlessAt(request, revise.revision()))
-                .orElseGet(() -> grow(request.revised(revise.proposal()).with(event)));
+        requireStatus(request, Status.OPEN, Status.APPROVED, Status.REJECTED);
+        requireRevision(request, revise.revision());
+        grow(request.revised(revise.proposal()).with(event(Kind.REVISED, revise.by(), "")));
     }
 
-    private ReviewOutcome comment(ChangeRequest request, Comment comment) {
+    private void comment(ChangeRequest request, Comment comment) {
         long comments = request.events().stream().filter(e -> e.kind() == Kind.COMMENTED).count();
-        if (comments >= COMMENTS_MAX) {
-            return refused(
-                    new Fault.TooLarge(
-                            new Phrase("comments of a request"), comments + 1, COMMENTS_MAX));
-        }
+        FaultException.requireAtMost(
+                new Phrase("comments of a request"), comments + 1, COMMENTS_MAX);
         var event = new RequestEvent(Kind.COMMENTED, comment.by(), comment.text(), comment.place());
-        return grow(request.with(event));
+        grow(request.with(event));
     }
 
-    private ReviewOutcome approve(ChangeRequest request, Approve approve) {
+    private void approve(ChangeRequest request, Approve approve) {
         String user = approve.by().author().user();
         if (request.author().isEmpty()) {
-            return refused(
-                    request,
+            throw request.refusal(
                     new Phrase(
                             "it was created without a login, so no second user can approve it; log"
                                     + " in and create it again"));
         }
         if (user.isEmpty() || user.equals(request.author())) {
-            return refused(
-                    request,
+            throw request.refusal(
                     new Phrase(
                                     "it needs the approval of a second user, who must not be its"
                                             + " author {author}")
                             .with("author", BuiltInUsers.describe(request.author())));
         }
-        RequestEvent event = event(Kind.APPROVED, approve.by(), approve.reason());
-        return unless(request, Status.OPEN)
-                .or(() -> unlessAt(request, approve.revision()))
-                .orElseGet(() -> set(view.with(request.with(Status.APPROVED).with(event))));
+        requireStatus(request, Status.OPEN);
+        requireRevision(request, approve.revision());
+        set(request, Status.APPROVED, event(Kind.APPROVED, approve.by(), approve.reason()));
     }
 
-    private ReviewOutcome reject(ChangeRequest request, Reject reject) {
-        RequestEvent event = event(Kind.REJECTED, reject.by(), reject.reason());
-        return unless(request, Status.OPEN, Status.APPROVED)
-                .orElseGet(() -> set(view.with(request.with(Status.REJECTED).with(event))));
-    }
-
-    private ReviewOutcome withdraw(ChangeRequest request, AuditStamp by) {
-        RequestEvent event = event(Kind.WITHDRAWN, by, "");
-        return unless(request, Status.OPEN, Status.APPROVED, Status.REJECTED)
-                .orElseGet(() -> set(view.with(request.with(Status.WITHDRAWN).with(event))));
-    }
-
-    private ReviewOutcome record(ChangeRequest request, RecordRelease release) {
-        RequestEvent event = event(Kind.RELEASED, release.by(), release.rule());
-        return unless(request, Status.OPEN, Status.APPROVED)
-                .or(() -> unlessAt(request, release.revision()))
-                .orElseGet(() -> grow(request.with(event)));
-    }
-
-    private ReviewOutcome createAndPublish(CreateAndPublish both) {
-        ReviewView before = view;
-        ReviewOutcome outcome = create(both.create());
-        if (outcome instanceof ReviewOutcome.Done(long id, _)) {
-            ChangeRequest request = view.requests().get(id).orElseThrow();
-            outcome = begin(request.with(Status.WITHDRAWN), both.isExempt(), both.by());
-        }
-        if (outcome.refusal().isPresent()) {
-            view = before;
-        }
-        return outcome;
-    }
-
-    private ReviewOutcome begin(ChangeRequest request, BeginPublication begin) {
-        return unless(request, Status.OPEN, Status.APPROVED)
-                .or(() -> unlessAt(request, begin.revision()))
-                .orElseGet(() -> begin(request, begin.isExempt(), begin.by()));
-    }
-
-    private ReviewOutcome begin(ChangeRequest request, boolean isExempt, AuditStamp by) {
+    private void begin(ChangeRequest request, boolean isExempt, AuditStamp by) {
         boolean needsApproval = view.isProtected(request.namespace()) && !isExempt;
         if (needsApproval && request.status() != Status.APPROVED) {
-            return refused(
-                    request,
+            throw request.refusal(
                     new Phrase(
                                     "the namespace {id} is protected, so a second user has to"
                                             + " approve it first")
                             .with("id", request.namespace().id()));
         }
         if (view.publication().isPresent()) {
-            return refused(new Fault.Busy(new Phrase("the queue of publications"), 1));
+            throw new FaultException(new Fault.Busy(new Phrase("the queue of publications"), 1));
         }
         // The number must be higher than all publication numbers in the database. The counter
         // restarts if the Raft log is lost, so the current time in milliseconds is used as a
@@ -222,7 +212,6 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
                         .with(
                                 new Counters(view.counters().request(), number),
                                 Optional.of(publication));
-        return new ReviewOutcome.Done(request.id(), number);
     }
 
     private void end(Publication publication, EndPublication end) {
@@ -230,25 +219,22 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         AuditStamp by = publication.by();
         view = view.with(view.counters(), Optional.empty());
         if (end.failure().isPresent()) {
-            RequestEvent event = event(Kind.NOT_PUBLISHED, by, end.failure().get());
-            view = view.with(request.with(publication.before()).with(event));
+            set(request, publication.before(), event(Kind.NOT_PUBLISHED, by, end.failure().get()));
             return;
         }
-        view = view.with(request.with(Status.PUBLISHED).with(event(Kind.PUBLISHED, by, "")));
+        set(request, Status.PUBLISHED, event(Kind.PUBLISHED, by, ""));
         RequestEvent undone = event(Kind.ROLLED_BACK, by, Long.toString(request.id()));
         view.requests()
                 .get(request.reverts())
                 .filter(reverted -> reverted.status() == Status.PUBLISHED)
-                .ifPresent(
-                        reverted ->
-                                view = view.with(reverted.with(Status.ROLLED_BACK).with(undone)));
+                .ifPresent(reverted -> set(reverted, Status.ROLLED_BACK, undone));
     }
 
     /**
      * Stores a change request that is new or has grown. If the requests would then exceed their
      * maximum number or total size, drops closed requests to make room.
      */
-    private ReviewOutcome grow(ChangeRequest request) {
+    private void grow(ChangeRequest request) {
         ImmutableTreeMap<Long, ChangeRequest> kept = view.requests().with(request.id(), request);
         long bytes = kept.values().stream().mapToLong(ChangeRequest::bytes).sum();
         List<ChangeRequest> closed = new ArrayList<>(kept.values());
@@ -278,69 +264,41 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
                                     "together they would exceed the limit of {limit}; publish or"
                                             + " withdraw some of them")
                             .with("limit", limit);
-            return refused(
+            throw new FaultException(
                     new Fault.FailedPrecondition(
                             Topic.REQUEST,
                             new Phrase("change requests"),
                             new Phrase("that are pending"),
                             reason));
         }
-        return set(view.with(kept));
+        view = view.with(kept);
     }
 
-    /** Returns a refusal unless the request has one of the expected statuses. */
-    private static Optional<ReviewOutcome> unless(ChangeRequest request, Status... expected) {
-        return List.of(expected).contains(request.status())
-                ? Optional.empty()
-                : Optional.of(
-                        refused(
-                                request,
-                                new Phrase("it is {status}")
-                                        .with("status", request.status().words())));
-    }
-
-    private static Optional<ReviewOutcome> unlessAt(ChangeRequest request, int revision) {
-        if (request.revision() == revision) {
-            return Optional.empty();
+    /** Refuses the command unless the request has one of the expected statuses. */
+    private static void requireStatus(ChangeRequest request, Status... expected) {
+        if (!List.of(expected).contains(request.status())) {
+            throw request.refusal(
+                    new Phrase("it is {status}").with("status", request.status().words()));
         }
-        Phrase reason =
-                new Phrase("it is at revision {revision}, not {seen}")
-                        .with("revision", request.revision())
-                        .with("seen", revision);
-        return Optional.of(
-                refused(
-                        request,
-                        new Phrase("{reason}; review the current revision first")
-                                .with("reason", reason)));
+    }
+
+    private static void requireRevision(ChangeRequest request, int revision) {
+        if (request.revision() != revision) {
+            Phrase reason =
+                    new Phrase("it is at revision {revision}, not {seen}")
+                            .with("revision", request.revision())
+                            .with("seen", revision);
+            throw request.refusal(
+                    new Phrase("{reason}; review the current revision first")
+                            .with("reason", reason));
+        }
     }
 
     private static RequestEvent event(Kind kind, AuditStamp by, String text) {
         return new RequestEvent(kind, by, text, "");
     }
 
-    private ReviewOutcome set(ReviewView next) {
-        view = next;
-        return new ReviewOutcome.Done(0, 0);
-    }
-
-    private static ReviewOutcome refused(ChangeRequest request, Phrase reason) {
-        return refused(
-                new Fault.FailedPrecondition(Topic.REQUEST, Long.toString(request.id()), reason));
-    }
-
-    private static ReviewOutcome refused(Fault fault) {
-        return new ReviewOutcome.Refused(fault);
-    }
-
-    private static ChangeRequest created(long id, Create create) {
-        List<RequestEvent> events = List.of(event(Kind.CREATED, create.by(), ""));
-        return new ChangeRequest(
-                id,
-                create.namespace(),
-                Status.OPEN,
-                1,
-                create.proposal(),
-                create.reverts(),
-                events);
+    private void set(ChangeRequest request, Status status, RequestEvent event) {
+        view = view.with(request.with(status).with(event));
     }
 }

@@ -4,6 +4,7 @@ import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Declaration;
 import dev.pharos.core.command.Declaration.Audit;
 import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.model.Phrase;
 import java.util.Comparator;
@@ -15,7 +16,30 @@ import java.util.function.Supplier;
  * A command that changes a webhook or the event queue. Administrators change webhooks, and nodes
  * change the queue.
  */
-public sealed interface WebhookCommand extends Command<WebhookOutcome> {
+public sealed interface WebhookCommand extends Command<Outcome> {
+    @Override
+    default Declaration declaration() {
+        return switch (this) {
+            case Save save -> declared(Audit.TRAIL, save::describe);
+            case Remove(String name) ->
+                    declared(
+                            Audit.TRAIL,
+                            () -> new Phrase("remove-webhook name={name}").with("name", name));
+            case Advance advance ->
+                    declared(Audit.LOG_FILE, () -> "queue-events count=" + advance.events().size());
+            case Observe observe ->
+                    declared(
+                            observe.level(),
+                            Audit.LOG_FILE,
+                            () -> "observe-conditions count=" + observe.transitions().size());
+            case RecordAttempt attempt ->
+                    declared(
+                            FeatureLevel.REVIEW.storing(attempt.failure().orElse("")),
+                            Audit.LOG_FILE,
+                            () -> "record-delivery webhook=" + attempt.name());
+        };
+    }
+
     /**
      * Adds or replaces a webhook. Events that are queued for the webhook are kept.
      *
@@ -23,26 +47,16 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
      *     configuration changes, only history rows after {@code start} cause events.
      */
     record Save(Webhook webhook, boolean isNew, HistoryCursor start) implements WebhookCommand {
-        @Override
-        public Declaration declaration() {
-            return declared(
-                    Audit.TRAIL,
-                    () ->
-                            (isNew
-                                            ? new Phrase("add-webhook {webhook}")
-                                            : new Phrase("change-webhook {webhook}"))
-                                    .with("webhook", webhook.describe()));
+        private Phrase describe() {
+            return (isNew
+                            ? new Phrase("add-webhook {webhook}")
+                            : new Phrase("change-webhook {webhook}"))
+                    .with("webhook", webhook.describe());
         }
     }
 
     /** Removes a webhook and the events that are queued for it. */
-    record Remove(String name) implements WebhookCommand {
-        @Override
-        public Declaration declaration() {
-            return declared(
-                    Audit.TRAIL, () -> new Phrase("remove-webhook name={name}").with("name", name));
-        }
-    }
+    record Remove(String name) implements WebhookCommand {}
 
     /**
      * Queues webhook events for new rows of the configuration history, and moves the history cursor
@@ -53,11 +67,6 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
             implements WebhookCommand {
         public Advance {
             events = List.copyOf(events);
-        }
-
-        @Override
-        public Declaration declaration() {
-            return declared(Audit.LOG_FILE, () -> "queue-events count=" + events.size());
         }
     }
 
@@ -73,16 +82,12 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
             transitions = List.copyOf(transitions);
         }
 
-        @Override
-        public Declaration declaration() {
-            FeatureLevel level =
-                    transitions.stream()
-                            .flatMap(one -> one.event().stream())
-                            .map(WebhookEvent::level)
-                            .max(Comparator.comparingInt(FeatureLevel::number))
-                            .orElse(FeatureLevel.REVIEW);
-            return declared(
-                    level, Audit.LOG_FILE, () -> "observe-conditions count=" + transitions.size());
+        private FeatureLevel level() {
+            return transitions.stream()
+                    .flatMap(one -> one.event().stream())
+                    .map(WebhookEvent::level)
+                    .max(Comparator.comparingInt(FeatureLevel::number))
+                    .orElse(FeatureLevel.REVIEW);
         }
     }
 
@@ -103,13 +108,6 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
      */
     record RecordAttempt(String name, long upTo, Optional<String> failure, long atMillis)
             implements WebhookCommand {
-        @Override
-        public Declaration declaration() {
-            return declared(
-                    FeatureLevel.REVIEW.storing(failure.orElse("")),
-                    Audit.LOG_FILE,
-                    () -> "record-delivery webhook=" + name);
-        }
 
         @Override
         public RecordAttempt inEnglish() {

@@ -1,7 +1,8 @@
 package dev.pharos.core.webhook;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Subject;
-import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.webhook.WebhookCommand.Advance;
 import dev.pharos.core.webhook.WebhookCommand.Observe;
@@ -47,42 +48,43 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
     }
 
     @Override
-    public WebhookOutcome apply(WebhookCommand command) {
-        return switch (command) {
+    public Outcome apply(WebhookCommand command) {
+        return Outcome.of(() -> change(command));
+    }
+
+    private void change(WebhookCommand command) {
+        switch (command) {
             case Save save -> save(save);
             case Remove(String name) -> remove(name);
             case Advance advance -> advance(advance);
             case Observe observe -> observe(observe);
             case RecordAttempt attempt -> record(attempt);
-        };
+        }
     }
 
-    private WebhookOutcome save(Save save) {
+    private void save(Save save) {
         String name = save.webhook().name();
         Optional<Entry> before = view.entries().get(name);
         if (save.isNew() == before.isPresent()) {
-            return refused(
-                    save.isNew()
-                            ? new Fault.FailedPrecondition(
-                                    WEBHOOK, name, new Phrase("it exists already"))
-                            : new Fault.NotFound(WEBHOOK, name));
+            throw save.isNew()
+                    ? FaultException.failedPrecondition(
+                            WEBHOOK, name, new Phrase("it exists already"))
+                    : FaultException.notFound(WEBHOOK, name);
         }
         if (save.isNew() && view.entries().size() >= WEBHOOKS_MAX) {
-            return refused(
-                    new Fault.TooLarge(
-                            Phrase.inContext("limit", "webhooks"), WEBHOOKS_MAX + 1, WEBHOOKS_MAX));
+            throw FaultException.tooLarge(
+                    Phrase.inContext("limit", "webhooks"), WEBHOOKS_MAX + 1, WEBHOOKS_MAX);
         }
         if (!view.wants(WebhookEvent.Kind.CONFIG)) {
             view = view.with(save.start(), view.lastNumber());
         }
         DeliveryStatus status = before.map(Entry::status).orElse(DeliveryStatus.NONE);
         view = view.with(new Entry(save.webhook(), status.withoutCounts()));
-        return WebhookOutcome.DONE;
     }
 
-    private WebhookOutcome remove(String name) {
+    private void remove(String name) {
         if (view.entries().get(name).isEmpty()) {
-            return refused(new Fault.NotFound(WEBHOOK, name));
+            throw FaultException.notFound(WEBHOOK, name);
         }
         dequeue(name, Long.MAX_VALUE);
         view = view.without(name);
@@ -91,26 +93,24 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
         if (view.entries().isEmpty()) {
             view = WebhookView.EMPTY.with(HistoryCursor.NONE, view.lastNumber());
         }
-        return WebhookOutcome.DONE;
     }
 
-    private WebhookOutcome advance(Advance advance) {
+    private void advance(Advance advance) {
         if (view.cursor().equals(advance.from())) {
             view = view.with(advance.to(), view.lastNumber());
             advance.events().forEach(event -> enqueue(event, advance.atMillis()));
         }
-        return WebhookOutcome.DONE;
     }
 
-    private WebhookOutcome observe(Observe observe) {
+    private void observe(Observe observe) {
         if (view.entries().isEmpty()) {
-            return WebhookOutcome.DONE;
+            return;
         }
         long size =
                 view.conditions().size()
                         + observe.transitions().stream().filter(Transition::holds).count();
         if (size > Math.max(CONDITIONS_MAX, view.conditions().size())) {
-            return refused(new Fault.TooLarge(new Phrase("conditions"), size, CONDITIONS_MAX));
+            throw FaultException.tooLarge(new Phrase("conditions"), size, CONDITIONS_MAX);
         }
         for (Transition one : observe.transitions()) {
             List<String> before =
@@ -124,10 +124,9 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
                 one.event().ifPresent(event -> enqueue(event, observe.atMillis()));
             }
         }
-        return WebhookOutcome.DONE;
     }
 
-    private WebhookOutcome record(RecordAttempt attempt) {
+    private void record(RecordAttempt attempt) {
         if (attempt.failure().isPresent()) {
             update(
                     attempt.name(),
@@ -136,7 +135,6 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
             dequeue(attempt.name(), attempt.upTo());
             update(attempt.name(), status -> status.succeeded(attempt.atMillis()));
         }
-        return WebhookOutcome.DONE;
     }
 
     private void enqueue(WebhookEvent event, long atMillis) {
@@ -174,9 +172,5 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
         List<String> others = new ArrayList<>(names);
         others.remove(name);
         return others;
-    }
-
-    private static WebhookOutcome refused(Fault fault) {
-        return new WebhookOutcome(Optional.of(fault));
     }
 }

@@ -11,6 +11,7 @@ import dev.pharos.core.access.AccessCommand.RecordChange;
 import dev.pharos.core.access.AccessCommand.RemoveUser;
 import dev.pharos.core.access.AccessCommand.RevokeRole;
 import dev.pharos.core.access.AccessCommand.SetSigningKey;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class AccessStateTest {
     private static final Author ROOT = new Author("nacos", "127.0.0.1");
-    private static final AccessOutcome DONE = new AccessOutcome.Done();
+    private static final Outcome DONE = Outcome.DONE;
 
     private final AccessState state = new AccessState();
 
@@ -34,12 +35,12 @@ final class AccessStateTest {
     void createsTheFirstAdministratorOnce() {
         assertThat(state.apply(new CreateFirstAdmin("nacos", "h1", ROOT, 1))).isEqualTo(DONE);
         assertThat(state.apply(new CreateFirstAdmin("other", "h2", ROOT, 2)))
-                .isInstanceOf(AccessOutcome.Refused.class);
+                .isInstanceOf(Outcome.Refused.class);
         assertThat(state.apply(new RevokeRole(User.ADMIN_ROLE, Optional.empty(), ROOT, 3)))
                 .isEqualTo(DONE);
         assertThat(state.apply(new CreateFirstAdmin("other", "h2", ROOT, 4)))
                 .as("nobody gets in because the administrators have gone")
-                .isInstanceOf(AccessOutcome.Refused.class);
+                .isInstanceOf(Outcome.Refused.class);
     }
 
     @Test
@@ -53,15 +54,14 @@ final class AccessStateTest {
     void refusesAPermissionForAnUnusedRole() {
         assertThat(state.apply(allow("dev", "public:*:*", "r")))
                 .isEqualTo(
-                        new AccessOutcome.Refused(
-                                new Fault.NotFound(new Phrase("role", "角色"), "dev")));
+                        new Outcome.Refused(new Fault.NotFound(new Phrase("role", "角色"), "dev")));
     }
 
     @Test
     void keepsAdministratorsFromBeingRemoved() {
         state.apply(new CreateFirstAdmin("nacos", "h", ROOT, 1));
         assertThat(state.apply(new RemoveUser("nacos", ROOT, 2)))
-                .isInstanceOf(AccessOutcome.Refused.class);
+                .isInstanceOf(Outcome.Refused.class);
         assertThat(state.view().users().get("nacos")).isPresent();
     }
 
@@ -70,7 +70,7 @@ final class AccessStateTest {
         state.apply(new CreateFirstAdmin("nacos", "h", ROOT, 1));
         state.apply(new CreateUser("ann", "h", ROOT, 1));
         RevokeRole fromNacos = new RevokeRole(User.ADMIN_ROLE, Optional.of("nacos"), ROOT, 1);
-        assertThat(state.apply(fromNacos)).isInstanceOf(AccessOutcome.Refused.class);
+        assertThat(state.apply(fromNacos)).isInstanceOf(Outcome.Refused.class);
         assertThat(state.apply(new RevokeRole(User.ADMIN_ROLE, Optional.of("ann"), ROOT, 1)))
                 .isEqualTo(DONE);
 

@@ -2,6 +2,7 @@ package dev.pharos.core.naming;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
@@ -75,7 +76,7 @@ final class NamingStateTest {
         apply(new Register(ORDERS, CONNECTION, List.of(ONE, TWO), false, 0));
         apply(new Disconnect(CONNECTION, 1));
         assertThat(instances()).isEmpty();
-        assertThat(apply(new Disconnect(CONNECTION, 2))).isEqualTo(NamingOutcome.DONE);
+        assertThat(apply(new Disconnect(CONNECTION, 2))).isEqualTo(Outcome.DONE);
     }
 
     @Test
@@ -122,7 +123,7 @@ final class NamingStateTest {
 
     @Test
     void ignoresTheRemovalOfAnUnknownInstance() {
-        assertThat(apply(new Deregister(ORDERS, CONNECTION, 0))).isEqualTo(NamingOutcome.DONE);
+        assertThat(apply(new Deregister(ORDERS, CONNECTION, 0))).isEqualTo(Outcome.DONE);
     }
 
     @Test
@@ -135,7 +136,7 @@ final class NamingStateTest {
         apply(new Sweep(45_003));
         assertThat(instances()).isEmpty();
         assertThat(apply(new Renew(ORDERS, address(ONE), 45_004)))
-                .isInstanceOf(NamingOutcome.Refused.class);
+                .isInstanceOf(Outcome.Refused.class);
     }
 
     @Test
@@ -230,8 +231,7 @@ final class NamingStateTest {
     @Test
     void refusesToRemoveAServiceWithInstances() {
         state.apply(new Persist(ORDERS, ONE));
-        assertThat(state.apply(new RemoveService(ORDERS)))
-                .isInstanceOf(NamingOutcome.Refused.class);
+        assertThat(state.apply(new RemoveService(ORDERS))).isInstanceOf(Outcome.Refused.class);
         assertThat(instances()).containsExactly(ONE);
     }
 
@@ -305,11 +305,11 @@ final class NamingStateTest {
         state.apply(new OverrideInstances(ORDERS, List.of(instance.address()), override));
     }
 
-    private NamingOutcome register(Instance instance, long atMillis) {
+    private Outcome register(Instance instance, long atMillis) {
         return apply(new Register(ORDERS, address(instance), List.of(instance), true, atMillis));
     }
 
-    private NamingOutcome apply(EphemeralCommand command) {
+    private Outcome apply(EphemeralCommand command) {
         return state.apply(command);
     }
 

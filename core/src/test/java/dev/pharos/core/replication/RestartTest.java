@@ -2,6 +2,7 @@ package dev.pharos.core.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
@@ -11,7 +12,6 @@ import dev.pharos.core.naming.EphemeralCommand.Register;
 import dev.pharos.core.naming.EphemeralCommand.Renew;
 import dev.pharos.core.naming.EphemeralCommand.Sweep;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.ServiceView;
 import java.util.List;
@@ -172,8 +172,7 @@ final class RestartTest {
     @Test
     void restartsTheHeartbeatTimeout() {
         restart(beating("10.0.0.9"));
-        assertThat(after.apply(new Renew(ORDERS, BEATING, START + 10_000)))
-                .isEqualTo(NamingOutcome.DONE);
+        assertThat(after.apply(new Renew(ORDERS, BEATING, START + 10_000))).isEqualTo(Outcome.DONE);
         after.apply(new Sweep(START + 40_000));
         assertThat(ips()).containsExactly("10.0.0.9");
         after.apply(new Sweep(START + 40_001));

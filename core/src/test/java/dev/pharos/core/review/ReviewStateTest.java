@@ -35,7 +35,7 @@ final class ReviewStateTest {
 
         state.apply(new ReviewCommand.Withdraw(7, ANN));
         assertThat(state.apply(create("x")))
-                .isEqualTo(new ReviewOutcome.Done(ReviewState.REQUESTS_MAX + 1, 0));
+                .isEqualTo(new ReviewOutcome(ReviewState.REQUESTS_MAX + 1, 0));
         assertThat(state.view().requests().get(7L)).isEmpty();
         assertThat(state.view().requests().size()).isEqualTo(ReviewState.REQUESTS_MAX);
     }
@@ -83,8 +83,7 @@ final class ReviewStateTest {
     void publishesOneRequestAtATimeAndRecordsEachResultOnce() {
         state.apply(create("x"));
         long number =
-                ((ReviewOutcome.Done)
-                                state.apply(new ReviewCommand.BeginPublication(1, 1, false, ANN)))
+                ((ReviewOutcome) state.apply(new ReviewCommand.BeginPublication(1, 1, false, ANN)))
                         .publication();
         ReviewView frozen = state.view();
 

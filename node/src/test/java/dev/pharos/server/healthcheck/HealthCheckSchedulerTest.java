@@ -11,7 +11,6 @@ import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.HealthCheckState.Settings;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.PersistentCommand.MarkHealth;
@@ -220,7 +219,7 @@ final class HealthCheckSchedulerTest {
             if (command instanceof MarkHealth verdict) {
                 results.add(verdict);
             }
-            NamingOutcome outcome = state.apply((PersistentCommand) command);
+            Outcome outcome = state.apply((PersistentCommand) command);
             return CommitHandler.typed(CompletableFuture.completedStage(outcome));
         }
 

@@ -6,13 +6,13 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.PersistentCommand.CreateService;
 import dev.pharos.core.naming.ServiceDefinition;
@@ -46,8 +46,8 @@ final class NamingStateMachineTest {
 
     @Test
     void publishesBeforeItCompletesACommand() {
-        NamingOutcome outcome = register(ORDERS, "10.0.0.1");
-        assertThat(outcome).isEqualTo(NamingOutcome.DONE);
+        Outcome outcome = register(ORDERS, "10.0.0.1");
+        assertThat(outcome).isEqualTo(Outcome.DONE);
         assertThat(stateMachine.find(ORDERS).orElseThrow().value().instances()).hasSize(1);
     }
 
@@ -318,7 +318,7 @@ final class NamingStateMachineTest {
                 .join();
     }
 
-    private NamingOutcome register(ServiceName name, String ip) {
+    private Outcome register(ServiceName name, String ip) {
         return stateMachine
                 .submit(
                         new EphemeralCommand.Register(

@@ -1,9 +1,9 @@
 package dev.pharos.server.state;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.Digest;
@@ -78,7 +78,7 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
      * Applies a command of a client that this node is responsible for. Call this only from a task
      * of the queue.
      */
-    NamingOutcome apply(EphemeralCommand command) {
+    Outcome apply(EphemeralCommand command) {
         return publisher.observed(
                 new ChangeSource.Applied(command), () -> replicated.apply(command));
     }
@@ -165,8 +165,7 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     }
 
     @Override
-    public CompletionStage<NamingOutcome> deregister(
-            Deregister command, Optional<WriteId> registered) {
+    public CompletionStage<Outcome> deregister(Deregister command, Optional<WriteId> registered) {
         return post(
                 new ChangeSource.Applied(command),
                 () -> replicated.deregister(command, registered));

@@ -1,12 +1,12 @@
 package dev.pharos.server.state;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceOverride;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.NamingSetting;
 import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.core.naming.NamingState;
@@ -126,11 +126,11 @@ public final class NamingStateMachine implements InstanceRecords {
     }
 
     /** Applies a command of a client that this node is responsible for. */
-    public CompletionStage<NamingOutcome> submit(EphemeralCommand command) {
+    public CompletionStage<Outcome> submit(EphemeralCommand command) {
         return switch (command) {
             case EphemeralCommand.Disconnect gone -> disconnect(gone, Optional.empty());
             case EphemeralCommand.Renew _ when isResuming() ->
-                    CompletableFuture.completedStage(NamingOutcome.DONE);
+                    CompletableFuture.completedStage(Outcome.DONE);
             default -> queue.post(() -> replica.apply(command));
         };
     }
@@ -141,7 +141,7 @@ public final class NamingStateMachine implements InstanceRecords {
      *
      * @param after the last service that the previous step handled
      */
-    private CompletionStage<NamingOutcome> disconnect(
+    private CompletionStage<Outcome> disconnect(
             EphemeralCommand.Disconnect gone, Optional<ServiceName> after) {
         var part =
                 new EphemeralCommand.Disconnect(
@@ -155,7 +155,7 @@ public final class NamingStateMachine implements InstanceRecords {
                 .thenCompose(
                         last ->
                                 last.isEmpty()
-                                        ? CompletableFuture.completedStage(NamingOutcome.DONE)
+                                        ? CompletableFuture.completedStage(Outcome.DONE)
                                         : queue.onLoop(() -> disconnect(gone, last)));
     }
 
@@ -192,17 +192,17 @@ public final class NamingStateMachine implements InstanceRecords {
     }
 
     /** Applies a committed command. */
-    public CompletionStage<NamingOutcome> committed(PersistentCommand command) {
+    public CompletionStage<Outcome> committed(PersistentCommand command) {
         return queue.deliver(
                 () -> {
                     if (isPast(command)) {
                         return state.apply(command);
                     }
-                    NamingOutcome outcome =
+                    Outcome outcome =
                             publisher.observed(
                                     new ChangeSource.Committed(command),
                                     () -> state.apply(command));
-                    if (outcome.equals(NamingOutcome.DONE)) {
+                    if (outcome.equals(Outcome.DONE)) {
                         unhealthySince.record(command, runtime.millis());
                     }
                     return outcome;
@@ -292,7 +292,7 @@ public final class NamingStateMachine implements InstanceRecords {
         return queue.deliver(
                 () -> {
                     publisher.watch(watcher);
-                    return NamingOutcome.DONE;
+                    return Outcome.DONE;
                 });
     }
 
@@ -335,12 +335,12 @@ public final class NamingStateMachine implements InstanceRecords {
     }
 
     /** Replaces the durable state with the snapshot. */
-    CompletionStage<NamingOutcome> restore(NamingState.Snapshot snapshot) {
+    CompletionStage<Outcome> restore(NamingState.Snapshot snapshot) {
         return queue.deliver(
                 () -> {
                     state.restore(snapshot);
                     unhealthySince.clear();
-                    return NamingOutcome.DONE;
+                    return Outcome.DONE;
                 });
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
@@ -14,7 +15,6 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.PersistentCommand.RemoveService;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.spi.NodeRuntime;
@@ -116,7 +116,7 @@ final class CommandLogContract {
     void commitsBothKindsOfCommandsInOneOrder() throws Exception {
         RemoveService first = new RemoveService(new ServiceName(Namespace.PUBLIC, "g", "s"));
         ConfigCommand second = remove(0, 0);
-        assertThat(answer(log.append(first))).isEqualTo(NamingOutcome.DONE);
+        assertThat(answer(log.append(first))).isEqualTo(Outcome.DONE);
         assertThat(answer(log.append(second))).isEqualTo(new ConfigOutcome.Done(2));
         assertThat(commits.commands()).containsExactly(first, second);
     }

@@ -3,6 +3,7 @@ package dev.pharos.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
@@ -10,7 +11,6 @@ import dev.pharos.core.config.ConfigReader;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.ServiceDefinition;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
@@ -102,7 +102,7 @@ final class CommitHandlerContract {
     @Test
     void appliesABatchInOrderAndAnswersAfterwards() throws Exception {
         List<CompletionStage<ConfigOutcome>> replies = new ArrayList<>();
-        List<CompletionStage<NamingOutcome>> services = new ArrayList<>();
+        List<CompletionStage<Outcome>> services = new ArrayList<>();
         handler.batch(
                 () -> {
                     for (int i = 0; i < CommitHandler.APPLYING_MAX / 2; i++) {
@@ -114,8 +114,8 @@ final class CommitHandlerContract {
         for (CompletionStage<ConfigOutcome> reply : replies) {
             assertThat(StageAwait.answer(reply)).isEqualTo(new ConfigOutcome.Done(++revision));
         }
-        for (CompletionStage<NamingOutcome> reply : services) {
-            assertThat(StageAwait.answer(reply)).isEqualTo(NamingOutcome.DONE);
+        for (CompletionStage<Outcome> reply : services) {
+            assertThat(StageAwait.answer(reply)).isEqualTo(Outcome.DONE);
         }
         assertThat(shown()).isEqualTo(CommitHandler.APPLYING_MAX / 2 - 1);
         assertThat(naming.find(service(CommitHandler.APPLYING_MAX / 2 - 1))).isPresent();
@@ -140,10 +140,9 @@ final class CommitHandlerContract {
     @Test
     void answersRefusals() throws Exception {
         ServiceName name = service(0);
+        assertThat(StageAwait.answer(handler.committed(create(name)))).isEqualTo(Outcome.DONE);
         assertThat(StageAwait.answer(handler.committed(create(name))))
-                .isEqualTo(NamingOutcome.DONE);
-        assertThat(StageAwait.answer(handler.committed(create(name))))
-                .isInstanceOf(NamingOutcome.Refused.class);
+                .isInstanceOf(Outcome.Refused.class);
         assertThat(
                         StageAwait.answer(
                                 handler.committed(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
@@ -11,7 +12,6 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.HeartbeatPolicy;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
@@ -127,26 +127,26 @@ final class EphemeralCommandLogContract {
                         },
                         runtime.tasks());
         await().until(runtime::isHeld);
-        List<CompletionStage<NamingOutcome>> taken = new ArrayList<>();
+        List<CompletionStage<Outcome>> taken = new ArrayList<>();
         for (int port = 1; port <= MAILBOX_MAX; port++) {
             taken.add(log.append(register(0, port)));
         }
-        CompletionStage<NamingOutcome> refused = log.append(register(0, MAILBOX_MAX + 1));
+        CompletionStage<Outcome> refused = log.append(register(0, MAILBOX_MAX + 1));
         StageAwait.fails(refused, Fault.Busy.class);
         assertThat(taken).noneMatch(stage -> stage.toCompletableFuture().isDone());
 
         runtime.release();
-        for (CompletionStage<NamingOutcome> each : taken) {
-            assertThat(StageAwait.answer(each)).isEqualTo(NamingOutcome.DONE);
+        for (CompletionStage<Outcome> each : taken) {
+            assertThat(StageAwait.answer(each)).isEqualTo(Outcome.DONE);
         }
         StageAwait.answer(writer);
         assertThat(ports()).hasSize(MAILBOX_MAX + 1).doesNotContain(MAILBOX_MAX + 1);
         assertThat(StageAwait.answer(log.append(register(0, MAILBOX_MAX + 1))))
                 .as("after the queue has emptied")
-                .isEqualTo(NamingOutcome.DONE);
+                .isEqualTo(Outcome.DONE);
     }
 
-    private CompletionStage<Boolean> seen(CompletionStage<NamingOutcome> append, int port) {
+    private CompletionStage<Boolean> seen(CompletionStage<Outcome> append, int port) {
         return append.thenApply(_ -> ports().contains(port));
     }
 
@@ -161,7 +161,7 @@ final class EphemeralCommandLogContract {
     private void registerRepeatedly(int caller) {
         for (int i = 0; i < COMMANDS_EACH; i++) {
             int port = caller * COMMANDS_EACH + i + 1;
-            List<CompletionStage<NamingOutcome>> three =
+            List<CompletionStage<Outcome>> three =
                     List.of(
                             log.append(register(caller, port)),
                             log.append(deregister(caller, port)),

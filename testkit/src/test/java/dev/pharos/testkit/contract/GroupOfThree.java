@@ -9,7 +9,6 @@ import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.server.cluster.membership.MembershipChange;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.RaftLog;
@@ -48,9 +47,7 @@ public final class GroupOfThree implements CommandLog {
         @Override
         public <O extends Outcome> CompletionStage<O> committed(Command<O> command) {
             Outcome done =
-                    command instanceof ConfigCommand
-                            ? new ConfigOutcome.Done(1)
-                            : NamingOutcome.DONE;
+                    command instanceof ConfigCommand ? new ConfigOutcome.Done(1) : Outcome.DONE;
             return CommitHandler.typed(CompletableFuture.completedStage(done));
         }
     }

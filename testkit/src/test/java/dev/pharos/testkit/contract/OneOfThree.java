@@ -2,10 +2,10 @@ package dev.pharos.testkit.contract;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.EphemeralCommand;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.replication.EphemeralReplication;
@@ -106,7 +106,7 @@ public final class OneOfThree implements EphemeralCommandLog, AutoCloseable {
     }
 
     @Override
-    public CompletionStage<NamingOutcome> append(EphemeralCommand command) {
+    public CompletionStage<Outcome> append(EphemeralCommand command) {
         return log.append(command);
     }
 

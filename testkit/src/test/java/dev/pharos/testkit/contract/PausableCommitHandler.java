@@ -4,7 +4,6 @@ import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.server.spi.log.CommitHandler;
 import java.util.List;
 import java.util.Set;
@@ -41,7 +40,7 @@ final class PausableCommitHandler implements CommitHandler {
     public <O extends Outcome> CompletionStage<O> committed(Command<O> command) {
         note(command);
         if (!(command instanceof ConfigCommand)) {
-            return CommitHandler.typed(CompletableFuture.completedStage(NamingOutcome.DONE));
+            return CommitHandler.typed(CompletableFuture.completedStage(Outcome.DONE));
         }
         CompletableFuture<ConfigOutcome> reply = new CompletableFuture<>();
         if (holds) {

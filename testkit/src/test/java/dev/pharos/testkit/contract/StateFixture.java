@@ -1,5 +1,6 @@
 package dev.pharos.testkit.contract;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigContent;
@@ -10,7 +11,6 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
@@ -95,8 +95,7 @@ record StateFixture(PushDispatcher dispatcher, StateMachines stateMachines) {
     }
 
     /** Registers the instances that a client publishes for a service. */
-    NamingOutcome register(ClientId client, ServiceName name, int port, long atMillis)
-            throws Exception {
+    Outcome register(ClientId client, ServiceName name, int port, long atMillis) throws Exception {
         return StageAwait.answer(
                 stateMachines
                         .naming()

@@ -1,12 +1,12 @@
 package dev.pharos.server.cluster.replication;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Register;
 import dev.pharos.core.naming.EphemeralCommand.Renew;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.RegistrationKey;
 import dev.pharos.core.replication.WriteId;
@@ -46,7 +46,7 @@ record EphemeralCommandRouter(
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     @Override
-    public CompletionStage<NamingOutcome> append(EphemeralCommand command) {
+    public CompletionStage<Outcome> append(EphemeralCommand command) {
         return switch (command) {
             case Register register when register.sendsHeartbeats() ->
                     otherOwner
@@ -68,7 +68,7 @@ record EphemeralCommandRouter(
         };
     }
 
-    private CompletionStage<NamingOutcome> register(NodeId owner, Register register) {
+    private CompletionStage<Outcome> register(NodeId owner, Register register) {
         return forward(owner, register, out -> ReplicationMessages.register(out, register));
     }
 
@@ -78,7 +78,7 @@ record EphemeralCommandRouter(
      * to the owner yet. If the instance registers again between the two steps, the new registration
      * is kept.
      */
-    private CompletionStage<NamingOutcome> withdraw(NodeId owner, Deregister deregister) {
+    private CompletionStage<Outcome> withdraw(NodeId owner, Deregister deregister) {
         RegistrationKey key = new RegistrationKey(deregister.service(), deregister.client());
         CompletionStage<Optional<WriteId>> known = state.findRegistration(key);
         return forward(owner, deregister, out -> ReplicationMessages.deregister(out, deregister))
@@ -90,14 +90,14 @@ record EphemeralCommandRouter(
      * Forwards a command to the node that is responsible for the instance's address. The resulting
      * changes are applied on this node before the client gets its answer.
      */
-    private CompletionStage<NamingOutcome> forward(
+    private CompletionStage<Outcome> forward(
             NodeId owner, EphemeralCommand command, Consumer<ByteWriter> fields) {
         return network.request(owner, Topic.REPLICATION, Kind.COMMAND.message(fields), TIMEOUT)
                 .thenCompose(this::applyWrites)
                 .handle(
                         (done, failure) ->
                                 failure == null && done
-                                        ? CompletableFuture.completedStage(NamingOutcome.DONE)
+                                        ? CompletableFuture.completedStage(Outcome.DONE)
                                         : local.append(command))
                 .thenCompose(stage -> stage);
     }

@@ -1,9 +1,9 @@
 package dev.pharos.server.cluster.replication;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand.Renew;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.Digest;
 import dev.pharos.core.replication.LiveNodes;
@@ -490,7 +490,7 @@ public final class EphemeralReplication implements AutoCloseable {
     private static byte[] performed(AppliedCommand appliedCommand) {
         Optional<List<Delta>> writes =
                 Optional.of(appliedCommand.writes())
-                        .filter(_ -> appliedCommand.outcome().equals(NamingOutcome.DONE));
+                        .filter(_ -> appliedCommand.outcome().equals(Outcome.DONE));
         return ReplicationMessages.APPLIED.encode(writes);
     }
 }

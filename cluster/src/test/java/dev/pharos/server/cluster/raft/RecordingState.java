@@ -5,7 +5,6 @@ import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Namespace;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.server.cluster.raft.snapshot.SnapshotSource;
 import dev.pharos.server.spi.log.CommitHandler;
@@ -58,7 +57,7 @@ public final class RecordingState implements CommitHandler, SnapshotSource {
     public <O extends Outcome> CompletionStage<O> committed(Command<O> command) {
         if (command instanceof PersistentCommand.OfService change) {
             applied.add(change.service().toString());
-            return CommitHandler.typed(CompletableFuture.completedStage(NamingOutcome.DONE));
+            return CommitHandler.typed(CompletableFuture.completedStage(Outcome.DONE));
         }
         if (command instanceof ConfigCommand.RemoveNamespace remove) {
             if (remove.namespace().id().equals("poison")) {

@@ -3,13 +3,13 @@ package dev.pharos.server.cluster.replication;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.Digest;
 import dev.pharos.core.replication.LiveNodes;
@@ -354,7 +354,7 @@ final class EphemeralReplicationTest {
         }
 
         @Override
-        public CompletionStage<NamingOutcome> deregister(
+        public CompletionStage<Outcome> deregister(
                 Deregister command, Optional<WriteId> registered) {
             throw new AssertionError("not asked here");
         }

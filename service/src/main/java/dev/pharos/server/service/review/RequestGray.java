@@ -64,8 +64,7 @@ public record RequestGray(ReviewLog log, ApprovedChanges approved) {
         ChangeRequest now = log.find(request.id());
         if (now.revision() != request.revision() || !now.status().isPending()) {
             stop(caller, request);
-            throw ReviewLog.refusal(
-                    now,
+            throw now.refusal(
                     new Phrase(
                             "it was changed while its gray release was starting; review it again"));
         }

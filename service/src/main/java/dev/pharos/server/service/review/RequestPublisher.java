@@ -65,7 +65,7 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ApprovedCha
      * @param begin the command that begins the publication
      */
     long publish(Caller caller, ReviewCommand begin) {
-        ReviewOutcome.Done begun = awaitTurn(caller, begin);
+        ReviewOutcome begun = awaitTurn(caller, begin);
         ChangeRequest request = log.find(begun.request());
         try {
             approved.catchUp();
@@ -93,8 +93,7 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ApprovedCha
     void requireCurrent(Caller caller, ChangeRequest request) {
         List<ConfigKey> outdated = planner.outdated(caller, request.proposal().changes());
         if (!outdated.isEmpty()) {
-            throw ReviewLog.refusal(
-                    request,
+            throw request.refusal(
                     new Phrase(
                                     "conflict, so nothing was published; these configurations have"
                                             + " changed since the request was saved: {keys}{hint}")
@@ -107,7 +106,7 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ApprovedCha
         }
     }
 
-    private ReviewOutcome.Done awaitTurn(Caller caller, ReviewCommand begin) {
+    private ReviewOutcome awaitTurn(Caller caller, ReviewCommand begin) {
         long sinceNanos = log.runtime().nanos();
         while (true) {
             boolean isLate = log.runtime().nanos() - sinceNanos > TURN_MAX.toNanos();

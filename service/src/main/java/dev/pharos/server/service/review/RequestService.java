@@ -210,7 +210,7 @@ public record RequestService(
         Caller known = opened.caller();
         SecondUserRule rule = secondUser(known, opened.request());
         if (rule.refusal().isPresent()) {
-            throw ReviewLog.refusal(opened.request(), rule.refusal().get());
+            throw opened.request().refusal(rule.refusal().get());
         }
         log.append(known, new Approve(id, revision, rule.withRemark(reason), log.stamp(known)));
         return log.find(id);
@@ -270,8 +270,7 @@ public record RequestService(
             throw hadGray
                             && gray.rule(before).isEmpty()
                             && !(e.fault() instanceof Fault.OutcomeUnknown)
-                    ? ReviewLog.refusal(
-                            before,
+                    ? before.refusal(
                             new Phrase(
                                             "its gray release was stopped, but the request is"
                                                     + " unchanged: {message}")
@@ -299,11 +298,11 @@ public record RequestService(
         try {
             gray.stop(opened.caller(), opened.request());
         } catch (FaultException e) {
-            throw ReviewLog.refusal(
-                    opened.request(),
-                    new Phrase("{explanation}: {reason}")
-                            .with("explanation", explanation)
-                            .with("reason", e.phrase()));
+            throw opened.request()
+                    .refusal(
+                            new Phrase("{explanation}: {reason}")
+                                    .with("explanation", explanation)
+                                    .with("reason", e.phrase()));
         }
     }
 
@@ -321,8 +320,7 @@ public record RequestService(
         // machine would then publish without an approval, so check the protection here.
         if (request.status() == Status.OPEN
                 && guard.isLost(Safeguard.Kind.PROTECTION, request.namespace())) {
-            throw ReviewLog.refusal(
-                    request,
+            throw request.refusal(
                     new Phrase(
                                     "the namespace {id} is protected, so a second user has to"
                                             + " approve it first")
@@ -343,15 +341,13 @@ public record RequestService(
         Caller known = opened.caller();
         ChangeRequest request = opened.request();
         if (request.status() != Status.PUBLISHED) {
-            throw ReviewLog.refusal(
-                    request,
+            throw request.refusal(
                     new Phrase("it is {status}, not published")
                             .with("status", request.status().words()));
         }
         for (ChangeRequest other : log.view().requests().values()) {
             if (other.reverts() == id && other.status().isPending()) {
-                throw ReviewLog.refusal(
-                        request,
+                throw request.refusal(
                         new Phrase("request {id} already proposes to roll it back")
                                 .with("id", other.id()));
             }
@@ -362,8 +358,7 @@ public record RequestService(
                 request.proposal().changes().stream().map(ConfigChange::reversed).toList();
         List<ConfigKey> outdated = planner.outdated(known, changes);
         if (!outdated.isEmpty()) {
-            throw ReviewLog.refusal(
-                    request,
+            throw request.refusal(
                     new Phrase(
                                     "conflict, so nothing was rolled back; these configurations"
                                             + " have changed since the request was published:"
@@ -388,16 +383,14 @@ public record RequestService(
         ChangeRequest request = opened.request();
         await(guard.ready());
         if (!fits(Operation.PUBLISH, opened.caller(), request)) {
-            throw ReviewLog.refusal(
-                    request,
+            throw request.refusal(
                     request.status() == Status.OPEN
                             ? new Phrase("a second user has to approve it first")
                             : new Phrase("it is {status}")
                                     .with("status", request.status().words()));
         }
         if (revision.filter(seen -> seen != request.revision()).isPresent()) {
-            throw ReviewLog.refusal(
-                    request,
+            throw request.refusal(
                     new Phrase(
                                     "it is at revision {revision}; review the current revision"
                                             + " first")
@@ -414,7 +407,7 @@ public record RequestService(
         Opened opened = open(caller, id, Action.WRITE);
         approved.catchUp();
         if (gray.rule(opened.request()).isEmpty()) {
-            throw ReviewLog.refusal(opened.request(), new Phrase("it has no gray release"));
+            throw opened.request().refusal(new Phrase("it has no gray release"));
         }
         gray.stop(opened.caller(), opened.request());
         return opened.request();

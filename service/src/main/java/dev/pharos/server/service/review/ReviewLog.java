@@ -7,7 +7,6 @@ import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.config.ContentMapping;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.core.review.ReviewCommand;
 import dev.pharos.core.review.ReviewOutcome;
@@ -66,17 +65,11 @@ public record ReviewLog(
     }
 
     /** Appends a command and waits for its outcome. */
-    ReviewOutcome.Done append(Caller caller, ReviewCommand command) {
-        return (ReviewOutcome.Done) await(commands.append(caller, command));
+    ReviewOutcome append(Caller caller, ReviewCommand command) {
+        return (ReviewOutcome) await(commands.append(caller, command));
     }
 
     AuditStamp stamp(Caller caller) {
         return new AuditStamp(new Author(caller.user(), caller.ip()), runtime.millis());
-    }
-
-    static FaultException refusal(ChangeRequest request, Phrase reason) {
-        return new FaultException(
-                new Fault.FailedPrecondition(
-                        Fault.Topic.REQUEST, Long.toString(request.id()), reason));
     }
 }

@@ -1,7 +1,7 @@
 package dev.pharos.server.spi.naming;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.naming.EphemeralCommand;
-import dev.pharos.core.naming.NamingOutcome;
 import java.util.concurrent.CompletionStage;
 
 /** Routes a command about ephemeral instances to the node that is responsible for their client. */
@@ -13,5 +13,5 @@ public interface EphemeralCommandLog {
      * <p>The stage fails with a {@code Busy} fault if the command was not started, and with {@code
      * OutcomeUnknown} if it may have been applied.
      */
-    CompletionStage<NamingOutcome> append(EphemeralCommand command);
+    CompletionStage<Outcome> append(EphemeralCommand command);
 }

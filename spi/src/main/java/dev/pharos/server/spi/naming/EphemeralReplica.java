@@ -1,9 +1,9 @@
 package dev.pharos.server.spi.naming;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.Digest;
 import dev.pharos.core.replication.LiveNodes;
@@ -48,7 +48,7 @@ public interface EphemeralReplica {
      * @param registered the result of an earlier call to {@link #findRegistration}. The
      *     deregistration is skipped if that result has changed.
      */
-    CompletionStage<NamingOutcome> deregister(Deregister command, Optional<WriteId> registered);
+    CompletionStage<Outcome> deregister(Deregister command, Optional<WriteId> registered);
 
     /** Applies writes of another node, in order. Returns false if earlier writes are missing. */
     CompletionStage<Boolean> applyInOrder(List<Delta> writes);
