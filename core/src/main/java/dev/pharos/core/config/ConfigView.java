@@ -110,14 +110,22 @@ public record ConfigView(
     }
 
     /**
-     * Returns the md5 of a gray release, or of the main version if {@code rule} is empty. Returns
-     * {@link ConfigContent#NO_MD5} if that version does not exist.
+     * Returns the content of the gray release with this name, or of the main version if {@code
+     * gray} is empty.
+     */
+    public Optional<ConfigContent> content(Optional<String> gray) {
+        return gray.isPresent()
+                ? gray(gray.get()).map(GrayRelease::content)
+                : formal.map(Configuration::content);
+    }
+
+    /**
+     * Returns the md5 of {@link #content}, or {@link ConfigContent#NO_MD5} if that version does not
+     * exist.
      */
     String versionMd5(Optional<GrayRelease.Rule> rule) {
-        Optional<ConfigContent> content =
-                rule.isPresent()
-                        ? gray(rule.get().name()).map(GrayRelease::content)
-                        : formal.map(Configuration::content);
-        return content.map(ConfigContent::md5).orElse(ConfigContent.NO_MD5);
+        return content(rule.map(GrayRelease.Rule::name))
+                .map(ConfigContent::md5)
+                .orElse(ConfigContent.NO_MD5);
     }
 }

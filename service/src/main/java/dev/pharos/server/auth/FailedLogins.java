@@ -4,9 +4,14 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 /**
  * Slows down password guessing. After several failed logins for one user from one address, further
@@ -26,6 +31,11 @@ public final class FailedLogins {
     private static final long FIRST_WAIT_MILLIS = 500;
     private static final long FORGOTTEN_MILLIS = Duration.ofMinutes(10).toMillis();
     private static final int KEPT_MAX = 10_000;
+
+    private static final int TURNS = 256;
+
+    private final List<Lock> turns =
+            Stream.<Lock>generate(ReentrantLock::new).limit(TURNS).toList();
 
     private final NodeRuntime runtime;
     private final Map<Attempt, Failures> failures = new ConcurrentHashMap<>();
@@ -55,6 +65,14 @@ public final class FailedLogins {
         return left <= 0
                 ? Optional.empty()
                 : Optional.of(new Fault.Unauthenticated(TOO_MANY.with("left", left)));
+    }
+
+    /**
+     * Returns the lock that a login must hold while its password is checked. Without it, an
+     * attacker could try many passwords in parallel and avoid the delay after a failed login.
+     */
+    public Lock turn(String ip, String user) {
+        return turns.get(Math.floorMod(Objects.hash(ip, user), TURNS));
     }
 
     public void failed(String ip, String user) {

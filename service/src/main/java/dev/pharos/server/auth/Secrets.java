@@ -1,10 +1,13 @@
 package dev.pharos.server.auth;
 
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Generates and hashes random secrets. They cannot be guessed, so they need no slow password hash.
@@ -16,9 +19,38 @@ public final class Secrets {
 
     /** Returns 48 random hexadecimal digits. */
     public static String random() {
-        byte[] bytes = new byte[BYTES];
+        return HexFormat.of().formatHex(randomBytes(BYTES));
+    }
+
+    public static byte[] randomBytes(int count) {
+        byte[] bytes = new byte[count];
         new SecureRandom().nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
+        return bytes;
+    }
+
+    /** Returns a text of random characters from an alphabet. */
+    public static String randomText(String alphabet, int length) {
+        StringBuilder text = new StringBuilder();
+        new SecureRandom()
+                .ints(length, 0, alphabet.length())
+                .forEach(index -> text.append(alphabet.charAt(index)));
+        return text.toString();
+    }
+
+    /** Returns the HMAC-SHA256 of a text. */
+    public static byte[] hmac(byte[] key, String text) {
+        return hmac(new SecretKeySpec(key, "HmacSHA256"), text);
+    }
+
+    static byte[] hmac(SecretKeySpec key, String text) {
+        try {
+            Mac mac = Mac.getInstance(key.getAlgorithm());
+            mac.init(key);
+            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(
+                    "this Java runtime does not support " + key.getAlgorithm(), e);
+        }
     }
 
     /** Returns the SHA-256 hash of a text in hexadecimal. */

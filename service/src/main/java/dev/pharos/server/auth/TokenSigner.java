@@ -9,11 +9,9 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Optional;
-import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
@@ -36,8 +34,6 @@ public final class TokenSigner {
     private static final String HEADER_START = "{\"alg\":\"HS";
 
     private static final JsonFactory JSON = new JsonFactory();
-
-    private final String algorithm;
     private final String header;
     private final SecretKeySpec key;
 
@@ -53,8 +49,8 @@ public final class TokenSigner {
     /** Creates a signer. The key must have at least {@link #KEY_MIN} bytes. */
     public TokenSigner(byte[] secret) {
         String bits = secret.length >= KEY_512 ? "512" : secret.length >= KEY_384 ? "384" : "256";
-        this.algorithm = "HmacSHA" + bits;
-        this.key = new SecretKeySpec(secret, algorithm);
+
+        this.key = new SecretKeySpec(secret, "HmacSHA" + bits);
         this.header = encode((HEADER_START + bits + "\"}").getBytes(UTF_8));
     }
 
@@ -72,7 +68,7 @@ public final class TokenSigner {
 
     public String sign(Claims claims) {
         String signed = header + '.' + encode(json(claims));
-        return signed + '.' + encode(signature(signed));
+        return signed + '.' + encode(Secrets.hmac(key, signed));
     }
 
     /**
@@ -87,21 +83,11 @@ public final class TokenSigner {
         try {
             byte[] signature = Base64.getUrlDecoder().decode(parts[2]);
             boolean isValid =
-                    MessageDigest.isEqual(signature, signature(parts[0] + '.' + parts[1]));
+                    MessageDigest.isEqual(signature, Secrets.hmac(key, parts[0] + '.' + parts[1]));
             return isValid ? claims(Base64.getUrlDecoder().decode(parts[1])) : Optional.empty();
         } catch (IllegalArgumentException | IOException _) {
             // the token is not valid Base64 or JSON
             return Optional.empty();
-        }
-    }
-
-    private byte[] signature(String text) {
-        try {
-            Mac mac = Mac.getInstance(algorithm);
-            mac.init(key);
-            return mac.doFinal(text.getBytes(UTF_8));
-        } catch (GeneralSecurityException impossible) { // every JDK has these algorithms
-            throw new IllegalStateException(impossible);
         }
     }
 

@@ -120,10 +120,9 @@ public final class AccessControl {
             observe(
                     caller,
                     login,
-                    new MissingRights.Needed(
-                            "r",
-                            all.toString(),
-                            one -> permits(one, Action.READ, all) || permitsPart(one, all)));
+                    "r",
+                    all.toString(),
+                    one -> permits(one, Action.READ, all) || permitsPart(one, all));
         }
         return permits(caller, Action.READ, all);
     }
@@ -137,10 +136,9 @@ public final class AccessControl {
             observe(
                     caller,
                     login,
-                    new MissingRights.Needed(
-                            action == Action.READ ? "r" : "w",
-                            resource.toString(),
-                            one -> permits(one, action, resource)));
+                    action == Action.READ ? "r" : "w",
+                    resource.toString(),
+                    one -> permits(one, action, resource));
         }
         return permits(caller, action, resource);
     }
@@ -148,13 +146,18 @@ public final class AccessControl {
     /** Reports a caller without a valid login in the report-only mode. */
     public void observeLogin(Caller caller) {
         if (caller.principal() instanceof Principal.Observed login) {
-            observe(caller, login, new MissingRights.Needed("", "", _ -> true));
+            observe(caller, login, "", "", _ -> true);
         }
     }
 
-    private void observe(Caller caller, Principal.Observed login, MissingRights.Needed right) {
-        if (login.enforced().filter(right.isHeldBy()).isEmpty()) {
-            missing.add(caller, login, right);
+    private void observe(
+            Caller caller,
+            Principal.Observed login,
+            String action,
+            String resource,
+            Predicate<Principal> isHeldBy) {
+        if (login.enforced().filter(isHeldBy).isEmpty()) {
+            missing.add(caller, login, new MissingRights.Needed(action, resource, isHeldBy));
         }
     }
 
@@ -200,10 +203,7 @@ public final class AccessControl {
      */
     public void requireAdmin(Caller caller, Phrase what) {
         if (caller.principal() instanceof Principal.Observed login) {
-            observe(
-                    caller,
-                    login,
-                    new MissingRights.Needed("admin", what.english(), this::isAdmin));
+            observe(caller, login, "admin", what.english(), this::isAdmin);
         }
         if (!isAdmin(caller)) {
             throw FaultException.denied(new Phrase("administer"), what);

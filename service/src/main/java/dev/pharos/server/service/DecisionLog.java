@@ -59,7 +59,7 @@ public final class DecisionLog {
         log.info("postponed {} by={} reason=\"{}\"", command, origin(caller), reason);
     }
 
-    private void logFailure(Caller caller, Supplier<?> command, Throwable failure) {
+    public void logFailure(Caller caller, Supplier<?> command, Throwable failure) {
         String reason =
                 StageFailures.fault(failure)
                         .map(fault -> fault.message())

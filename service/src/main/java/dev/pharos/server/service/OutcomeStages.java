@@ -3,10 +3,8 @@ package dev.pharos.server.service;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the outcome of a state machine command to a {@link CompletionStage}. If the command was
@@ -17,19 +15,15 @@ public final class OutcomeStages {
 
     /** Returns a stage that completes with the outcome, or fails if the command was refused. */
     public static <O extends Outcome> CompletionStage<O> applied(CompletionStage<O> outcome) {
-        return outcome.thenCompose(done -> result(done, done));
+        return outcome.thenApply(
+                done -> {
+                    FaultException.throwIfPresent(done.refusal());
+                    return done;
+                });
     }
 
     public static CompletionStage<Void> of(CompletionStage<? extends Outcome> outcome) {
-        return outcome.thenCompose(done -> result(done, null));
-    }
-
-    private static <T extends @Nullable Object> CompletionStage<T> result(
-            Outcome outcome, T value) {
-        Optional<Fault> refusal = outcome.refusal();
-        return refusal.isPresent()
-                ? refused(refusal.get())
-                : CompletableFuture.completedStage(value);
+        return outcome.thenAccept(done -> FaultException.throwIfPresent(done.refusal()));
     }
 
     public static <T> CompletionStage<T> refused(Fault fault) {

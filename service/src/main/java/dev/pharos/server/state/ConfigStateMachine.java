@@ -133,11 +133,10 @@ public final class ConfigStateMachine implements ConfigReplica {
      * {@code cipher-} configurations that are already stored.
      */
     public CompletionStage<Void> decryptWith(Decryption mapping) {
-        return queue.deliver(
+        return queue.deliverVoid(
                 () -> {
                     decryption = mapping;
                     List.copyOf(storedCiphers.keySet()).forEach(state::markChanged);
-                    return null;
                 });
     }
 
@@ -209,6 +208,16 @@ public final class ConfigStateMachine implements ConfigReplica {
         return publishedViews.find(key);
     }
 
+    /** Works like {@link #find}, but returns the view without its cached encodings. */
+    public Optional<ConfigView> view(ConfigKey key) {
+        return find(key).map(EncodedValue::value);
+    }
+
+    /** Returns the main version of a configuration. */
+    public Optional<Configuration> formal(ConfigKey key) {
+        return view(key).flatMap(ConfigView::formal);
+    }
+
     /** Returns the main version of the configuration with this id. */
     public Optional<Configuration> formal(long id) {
         return formal.values().stream()
@@ -269,7 +278,7 @@ public final class ConfigStateMachine implements ConfigReplica {
      */
     public Optional<HistoryRow.RowWithBody> historyRow(long number) {
         Optional<HistoryRow.Body> body = configHistoryStore.load(number);
-        if (body.isEmpty() && isKnown(number)) {
+        if (body.isEmpty() && historyRows().anyMatch(row -> row.number() == number)) {
             throw FaultException.unavailable(
                     new Phrase("the content of history entry {number} is lost")
                             .with("number", number),
@@ -278,12 +287,6 @@ public final class ConfigStateMachine implements ConfigReplica {
                                     + " content"));
         }
         return body.flatMap(found -> withBody(number, found));
-    }
-
-    private boolean isKnown(long number) {
-        return history.values().stream()
-                .flatMap(List::stream)
-                .anyMatch(row -> row.number() == number);
     }
 
     private Optional<HistoryRow.RowWithBody> withBody(long number, HistoryRow.Body body) {
@@ -349,21 +352,16 @@ public final class ConfigStateMachine implements ConfigReplica {
     }
 
     private void publish(ConfigKey key) {
-        Optional<ConfigView> before = find(key).map(EncodedValue::value);
+        Optional<ConfigView> before = view(key);
         Optional<ConfigView> now = state.view(key);
         if (key.isCipher()) {
-            now.ifPresentOrElse(
-                    stored -> storedCiphers.put(key, stored), () -> storedCiphers.remove(key));
+            index(storedCiphers, key, now);
             now = now.map(stored -> stored.map(decryption));
         }
         publishedViews.set(key, now.map(EncodedValue::new));
-        now.filter(view -> !view.grays().isEmpty())
-                .ifPresentOrElse(view -> withGrays.put(key, view), () -> withGrays.remove(key));
-        now.filter(view -> view.contents().stream().anyMatch(one -> one.bytes() > LARGE_BYTES))
-                .ifPresentOrElse(
-                        view -> withLargeContents.put(key, view),
-                        () -> withLargeContents.remove(key));
-        publishHistory(key);
+        index(withGrays, key, now.filter(view -> !view.grays().isEmpty()));
+        index(withLargeContents, key, now.filter(ConfigStateMachine::hasLargeContent));
+        index(history, key, Optional.of(state.history(key)).filter(rows -> !rows.isEmpty()));
         publishFormal(
                 key.namespace(),
                 before.flatMap(ConfigView::formal),
@@ -410,11 +408,14 @@ public final class ConfigStateMachine implements ConfigReplica {
      */
     private void log(HistoryRow row) {
         String gray = row.gray().map(GrayRelease.Rule::name).orElse("");
-        Optional<ConfigView> view = state.view(row.key());
         String now =
-                gray.isEmpty()
-                        ? view.flatMap(ConfigView::formal).map(c -> c.content().md5()).orElse("-")
-                        : view.flatMap(v -> v.gray(gray)).map(g -> g.content().md5()).orElse("-");
+                state.view(row.key())
+                        .flatMap(
+                                view ->
+                                        view.content(
+                                                Optional.of(gray).filter(name -> !name.isEmpty())))
+                        .map(ConfigContent::md5)
+                        .orElse("-");
         Author author = row.changed().author();
         LOG.info(
                 "{} config={}{} md5={} was={} by={}{}",
@@ -427,13 +428,13 @@ public final class ConfigStateMachine implements ConfigReplica {
                 author.user().isEmpty() ? "" : " user=" + author.user());
     }
 
-    private void publishHistory(ConfigKey key) {
-        List<HistoryRow> rows = state.history(key);
-        if (rows.isEmpty()) {
-            history.remove(key);
-        } else {
-            history.put(key, rows);
-        }
+    /** Sets the entry of a configuration, or removes it if {@code value} is empty. */
+    private static <V> void index(Map<ConfigKey, V> index, ConfigKey key, Optional<V> value) {
+        value.ifPresentOrElse(present -> index.put(key, present), () -> index.remove(key));
+    }
+
+    private static boolean hasLargeContent(ConfigView view) {
+        return view.contents().stream().anyMatch(one -> one.bytes() > LARGE_BYTES);
     }
 
     /** Returns the namespaces that contain configurations, even if nobody has created them. */

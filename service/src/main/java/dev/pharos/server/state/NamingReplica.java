@@ -111,12 +111,10 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     public void joinCluster(NodeIncarnation incarnation) {
         long graceMillis = settings.grace().toMillis();
         var _ =
-                queue.deliver(
-                        () -> {
-                            replicated.joinCluster(
-                                    incarnation, runtime.steadyMillis(), graceMillis);
-                            return incarnation;
-                        });
+                queue.deliverVoid(
+                        () ->
+                                replicated.joinCluster(
+                                        incarnation, runtime.steadyMillis(), graceMillis));
     }
 
     @Override

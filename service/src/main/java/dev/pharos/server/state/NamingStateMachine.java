@@ -251,6 +251,18 @@ public final class NamingStateMachine implements InstanceRecords {
         return views.find(name);
     }
 
+    /** Works like {@link #find}, but returns the view without its cached encodings. */
+    public Optional<ServiceView> view(ServiceName name) {
+        return find(name).map(EncodedValue::value);
+    }
+
+    /**
+     * Returns the instances of a service. The list is empty if this node does not know the service.
+     */
+    public List<Instance> instances(ServiceName name) {
+        return view(name).<List<Instance>>map(ServiceView::instances).orElse(List.of());
+    }
+
     /**
      * Returns the current view of a service, or empty if the service does not exist. Throws a
      * {@code FaultException} if this node is too far behind to trust the result. See {@link
@@ -289,11 +301,7 @@ public final class NamingStateMachine implements InstanceRecords {
      * can be set, and it must not block.
      */
     public CompletionStage<?> watchServices(BiConsumer<ServiceName, Boolean> watcher) {
-        return queue.deliver(
-                () -> {
-                    publisher.watch(watcher);
-                    return Outcome.DONE;
-                });
+        return queue.deliverVoid(() -> publisher.watch(watcher));
     }
 
     /** Returns the services of a namespace, ordered by group and name. */
@@ -335,12 +343,11 @@ public final class NamingStateMachine implements InstanceRecords {
     }
 
     /** Replaces the durable state with the snapshot. */
-    CompletionStage<Outcome> restore(NamingState.Snapshot snapshot) {
-        return queue.deliver(
+    CompletionStage<Void> restore(NamingState.Snapshot snapshot) {
+        return queue.deliverVoid(
                 () -> {
                     state.restore(snapshot);
                     unhealthySince.clear();
-                    return Outcome.DONE;
                 });
     }
 

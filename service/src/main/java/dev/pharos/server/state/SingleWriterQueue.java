@@ -155,11 +155,19 @@ final class SingleWriterQueue {
 
     /** Like {@link #post}, for work without a result. */
     CompletionStage<Void> postVoid(Runnable work) {
-        return post(() -> {
-                    work.run();
-                    return true;
-                })
-                .thenApply(_ -> null);
+        return post(withoutResult(work));
+    }
+
+    /** Like {@link #deliver}, for work without a result. */
+    CompletionStage<Void> deliverVoid(Runnable work) {
+        return deliver(withoutResult(work));
+    }
+
+    private static Supplier<Void> withoutResult(Runnable work) {
+        return () -> {
+            work.run();
+            return null;
+        };
     }
 
     /**

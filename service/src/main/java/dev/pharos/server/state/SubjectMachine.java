@@ -109,10 +109,6 @@ public final class SubjectMachine<C extends Command<?>, V> {
     }
 
     CompletionStage<Void> restore(StateSnapshot snapshot) {
-        return queue.deliver(
-                () -> {
-                    state.restore(snapshot.of(subject));
-                    return null;
-                });
+        return queue.deliverVoid(() -> state.restore(snapshot.of(subject)));
     }
 }

@@ -29,7 +29,7 @@ public final class RepeatingTimer implements AutoCloseable {
             Executor executor,
             BooleanSupplier isDue,
             Runnable task) {
-        new Schedule(runtime, interval, executor, isDue, task).await();
+        new Schedule(this, runtime, interval, executor, isDue, task).await();
     }
 
     /**
@@ -43,7 +43,8 @@ public final class RepeatingTimer implements AutoCloseable {
     /** Like the other {@code startNow}, but skips a later run if {@code isDue} returns false. */
     public void startNow(
             NodeRuntime runtime, Duration interval, BooleanSupplier isDue, Runnable task) {
-        runtime.tasks().execute(new Schedule(runtime, interval, runtime.tasks(), isDue, task)::run);
+        runtime.tasks()
+                .execute(new Schedule(this, runtime, interval, runtime.tasks(), isDue, task)::run);
     }
 
     public boolean isClosed() {
@@ -56,32 +57,19 @@ public final class RepeatingTimer implements AutoCloseable {
         closed = true;
     }
 
-    private final class Schedule {
-        private final NodeRuntime runtime;
-        private final Duration interval;
-        private final Executor executor;
-        private final BooleanSupplier isDue;
-        private final Runnable task;
-
-        Schedule(
-                NodeRuntime runtime,
-                Duration interval,
-                Executor executor,
-                BooleanSupplier isDue,
-                Runnable task) {
-            this.runtime = runtime;
-            this.interval = interval;
-            this.executor = executor;
-            this.isDue = isDue;
-            this.task = task;
-        }
-
+    private record Schedule(
+            RepeatingTimer timer,
+            NodeRuntime runtime,
+            Duration interval,
+            Executor executor,
+            BooleanSupplier isDue,
+            Runnable task) {
         void await() {
             runtime.afterAbout(interval, Runnable::run, this::runIfDue);
         }
 
         private void runIfDue() {
-            if (closed) {
+            if (timer.closed) {
                 return;
             }
             try {
@@ -100,7 +88,7 @@ public final class RepeatingTimer implements AutoCloseable {
         }
 
         void run() {
-            if (!closed) {
+            if (!timer.closed) {
                 task.run();
                 await();
             }

@@ -40,9 +40,15 @@ final class Links {
         // A standalone node has no cluster id. A random id is enough to recognize a link to the
         // node itself.
         String ownId = Long.toHexString(runtime.random().nextLong());
+        var connector =
+                new RemoteConnector(runtime, loops, node.componentSettings.allowedNetworks());
+        node.buffers.add(connector.responses());
+        var log = new LinkLog(state.of(LinkState.SUBJECT), node.log.services());
         var here =
                 new ThisSide(
                         runtime,
+                        connector,
+                        log,
                         () -> node.view.now().cluster().orElse(ownId),
                         state.naming(),
                         services.instances(),
@@ -55,18 +61,12 @@ final class Links {
                                 node.settings.of(SettingKeys.AUTH_CLIENTS),
                                 new AuthSettings(node.settings).usesSystem("ldap")),
                         node.log.database().isPresent());
-        var connector =
-                new RemoteConnector(runtime, loops, node.componentSettings.allowedNetworks());
-        node.buffers.add(connector.responses());
-        var log = new LinkLog(state.of(LinkState.SUBJECT), node.log.services());
-        this.runners = new LinkRunners(here, connector, log, node.view, node.findings);
+        this.runners = new LinkRunners(here, node.view, node.findings);
         Optional<PeerNetwork> peers = node.cluster.map(ClusterRuntime::network);
         peers.ifPresent(all -> ForwardedLinkControl.serve(all, runners));
         this.service =
                 new LinkService(
                         here,
-                        connector,
-                        log,
                         node.writer("naming"),
                         runners,
                         id ->

@@ -28,6 +28,10 @@ import java.util.function.Supplier;
  * Only {@link #ensure} blocks.
  */
 public final class AccessWriter {
+
+    /** The author of the changes that a node makes by itself. */
+    static final Author NODE = author(Caller.NODE);
+
     private final NodeRuntime runtime;
     private final CommandWriter commands;
     private final LevelGate gate;

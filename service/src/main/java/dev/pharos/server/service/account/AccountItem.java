@@ -5,7 +5,6 @@ import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.Permission;
 import dev.pharos.core.access.User;
 import dev.pharos.core.config.Author;
-import dev.pharos.server.spi.Caller;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -67,7 +66,7 @@ sealed interface AccountItem {
 
         /** Returns the command that makes this change in {@code accounts}. */
         AccessCommand command(AccessView accounts, long nowMillis) {
-            Author author = AccessWriter.author(Caller.NODE);
+            Author author = AccessWriter.NODE;
             boolean isRemoved = value.isEmpty();
             return switch (item) {
                 case Login(String user) when isRemoved ->

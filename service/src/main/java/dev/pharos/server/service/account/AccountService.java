@@ -18,12 +18,12 @@ import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.state.SubjectMachine;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -108,10 +108,7 @@ public final class AccountService {
      */
     public CompletionStage<String> createFirstAdmin(Caller caller, String password) {
         if (isClaimed()) {
-            return refused(
-                    new Phrase("administrator"),
-                    User.FIRST_ADMIN,
-                    new Phrase("the first administrator has already been created"));
+            return refuseFirstAdmin(new Phrase("the first administrator has already been created"));
         }
         if (isAwaitingNacosAccounts) {
             return OutcomeStages.refused(
@@ -120,9 +117,7 @@ public final class AccountService {
                             new Phrase("try again when the database is reachable")));
         }
         if (!awaitsFirstAdmin()) {
-            return refused(
-                    new Phrase("administrator"),
-                    User.FIRST_ADMIN,
+            return refuseFirstAdmin(
                     new Phrase(
                             "a user with this name already exists; to create an administrator, run"
                                     + " `pharos user add NAME --admin` on the machine of a node"));
@@ -166,29 +161,23 @@ public final class AccountService {
     }
 
     public static String randomPassword() {
-        SecureRandom random = new SecureRandom();
-        StringBuilder password = new StringBuilder();
-        for (int i = 0; i < RANDOM_LENGTH; i++) {
-            password.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
-        }
-        return password.toString();
+        return Secrets.randomText(ALPHABET, RANDOM_LENGTH);
     }
 
     public CompletionStage<Void> createUser(Caller caller, String name, String password) {
         access.requireAdmin(caller, new Phrase("users"));
         checkName("username", name);
         if (DirectoryAccounts.isReserved(name)) {
-            return refuseReserved(name);
+            throw reserved(name);
         }
         if (accounts.view().users().get(name).isPresent()) {
-            return refused(new Phrase("user"), name, new Phrase("it exists already"));
+            throw refusedUser(name, new Phrase("it exists already"));
         }
         return appendWithHash(caller, name, password, CreateUser::new);
     }
 
-    private static <T> CompletionStage<T> refuseReserved(String name) {
-        return refused(
-                new Phrase("user"),
+    private static FaultException reserved(String name) {
+        return refusedUser(
                 name,
                 new Phrase(
                         "names with LDAP_ are for users of the directory (the LDAP server)."
@@ -213,7 +202,7 @@ public final class AccountService {
         access.requireAdmin(caller, new Phrase("users"));
         checkName("username", name);
         if (DirectoryAccounts.isReserved(name) && !DirectoryAccounts.owns(name)) {
-            return refuseReserved(name);
+            throw reserved(name);
         }
         if (!User.isHash(hash) || ProviderAccounts.owns(new User(name, hash, List.of()))) {
             throw FaultException.invalid(
@@ -242,14 +231,11 @@ public final class AccountService {
             access.requireAdmin(caller, new Phrase("users"));
         }
         if (isOfProvider(name)) {
-            return refused(
-                    new Phrase("user"),
-                    name,
-                    new Phrase("it has no password, because it uses single sign-on"));
+            throw refusedUser(
+                    name, new Phrase("it has no password, because it uses single sign-on"));
         }
         if (DirectoryAccounts.owns(name)) {
-            return refused(
-                    new Phrase("user"),
+            throw refusedUser(
                     name,
                     new Phrase(
                             "its password is kept in the directory; change it on the LDAP server"));
@@ -302,26 +288,22 @@ public final class AccountService {
         checkName("role", role);
         requireNoToken(user);
         if (role.equals(User.ADMIN_ROLE) && !caller.user().equals(Caller.OPERATOR)) {
-            return refused(
-                    new Phrase("role"),
+            throw refusedRole(
                     role,
                     new Phrase(
                             "it cannot be granted through this API; run `pharos user add --admin`"
                                     + " on the machine of a node"));
         }
         if (isOfProvider(user)) {
-            return refused(
-                    new Phrase("user"),
+            throw refusedUser(
                     user,
                     new Phrase(
                             "it gets all its roles from the identity provider; assign the role"
                                     + " there"));
         }
         if (logins.isAssignedByGroups(role, user)) {
-            return refused(
-                    new Phrase("role"),
-                    role,
-                    new Phrase("users of the directory get this role through their groups"));
+            throw refusedRole(
+                    role, new Phrase("users of the directory get this role through their groups"));
         }
         return append(caller, (by, at) -> new GrantRole(role, user, by, at));
     }
@@ -336,8 +318,7 @@ public final class AccountService {
         access.requireAdmin(caller, new Phrase("roles"));
         requireNoToken(user);
         if (role.equals(User.ADMIN_ROLE) && isLastLocalAdmin(user)) {
-            return refused(
-                    new Phrase("user"),
+            throw refusedUser(
                     user,
                     new Phrase(
                             "it is the last administrator with a local account; create another"
@@ -370,8 +351,7 @@ public final class AccountService {
             Caller caller, String role, boolean isAdminRoleAllowed) {
         if (role.equals(User.ADMIN_ROLE) && !isAdminRoleAllowed) {
             access.requireAdmin(caller, new Phrase("roles"));
-            return refused(
-                    new Phrase("role"),
+            throw refusedRole(
                     role,
                     new Phrase(
                             "it cannot be removed from all users at once; revoke it from each user"
@@ -521,7 +501,17 @@ public final class AccountService {
         FaultException.throwIfPresent(expected.map(one -> new Fault.Invalid(field, value, one)));
     }
 
-    private static <T> CompletionStage<T> refused(Phrase kind, String name, Phrase reason) {
-        return OutcomeStages.refused(new Fault.FailedPrecondition(kind, name, reason));
+    private static CompletionStage<String> refuseFirstAdmin(Phrase reason) {
+        return OutcomeStages.refused(
+                new Fault.FailedPrecondition(
+                        new Phrase("administrator"), User.FIRST_ADMIN, reason));
+    }
+
+    private static FaultException refusedUser(String name, Phrase reason) {
+        return FaultException.failedPrecondition(new Phrase("user"), name, reason);
+    }
+
+    private static FaultException refusedRole(String role, Phrase reason) {
+        return FaultException.failedPrecondition(new Phrase("role"), role, reason);
     }
 }

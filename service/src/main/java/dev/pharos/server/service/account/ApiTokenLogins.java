@@ -7,7 +7,6 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.Secrets;
-import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Principal;
 import dev.pharos.server.spi.log.CommandLog;
@@ -162,7 +161,7 @@ public final class ApiTokenLogins {
         var _ =
                 log.append(
                                 new AccessCommand.RecordTokenUses(
-                                        uses, AccessWriter.author(Caller.NODE), runtime.millis()))
+                                        uses, AccessWriter.NODE, runtime.millis()))
                         .whenComplete(
                                 (_, failure) -> {
                                     if (failure == null) {

@@ -8,12 +8,11 @@ import dev.pharos.core.access.User;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.spi.Caller;
+import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.spi.Directory;
 import dev.pharos.server.spi.Directory.Person;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.SubjectMachine;
-import java.security.SecureRandom;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -59,11 +58,7 @@ record DirectoryAccounts(
      * string, removing an account and creating it again would make its old tokens valid again.
      */
     static String unusableHash() {
-        StringBuilder hash = new StringBuilder("$2a$10$");
-        new SecureRandom()
-                .ints(BCRYPT_LENGTH, 0, BCRYPT_DIGITS.length())
-                .forEach(digit -> hash.append(BCRYPT_DIGITS.charAt(digit)));
-        return hash.toString();
+        return "$2a$10$" + Secrets.randomText(BCRYPT_DIGITS, BCRYPT_LENGTH);
     }
 
     /**
@@ -75,7 +70,7 @@ record DirectoryAccounts(
      */
     User update(Person person, String typed, String preferred) {
         String name = accountOf(person, typed, preferred);
-        Author by = AccessWriter.author(Caller.NODE);
+        Author by = AccessWriter.NODE;
         long now = runtime.millis();
         if (user(name).isEmpty()) {
             requireNoLocalTwin(name);

@@ -12,18 +12,15 @@ import dev.pharos.server.spi.Directory;
 import dev.pharos.server.spi.Directory.Person;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.SubjectMachine;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 
 /**
  * Checks passwords against an LDAP directory. This class shares no lock or queue with the logins of
@@ -34,7 +31,6 @@ import java.util.stream.Stream;
  */
 final class DirectoryLogins {
     private static final int WAITING_MAX = 64;
-    private static final int TURNS = 256;
     private static final int RECENT_MAX = 10_000;
     private static final long RECENT_MILLIS = 60_000;
 
@@ -46,14 +42,6 @@ final class DirectoryLogins {
     private final FailedLogins failedLogins;
     private final RecentPasswords passwords = new RecentPasswords();
     private final Semaphore room = new Semaphore(WAITING_MAX);
-
-    /**
-     * Striped locks that allow only one login at a time for each client address and user name.
-     * Without them, an attacker could try many passwords in parallel and avoid the delay after a
-     * failed login.
-     */
-    private final List<Lock> turns =
-            Stream.<Lock>generate(ReentrantLock::new).limit(TURNS).toList();
 
     /** The last successful login of each user. The key is the user name exactly as it was typed. */
     private final Map<String, Accepted> accepted = new ConcurrentHashMap<>();
@@ -104,15 +92,8 @@ final class DirectoryLogins {
             return OutcomeStages.refused(
                     new Fault.Busy(new Phrase("the queue of directory logins"), WAITING_MAX));
         }
-        return LoginService.onTask(
-                runtime,
-                () -> {
-                    try {
-                        return askInTurn(ip, name, password);
-                    } finally {
-                        room.release();
-                    }
-                });
+        return CompletableFuture.supplyAsync(() -> askInTurn(ip, name, password), runtime.tasks())
+                .whenComplete((_, _) -> room.release());
     }
 
     private User askInTurn(String ip, String typed, String password) {
@@ -121,7 +102,7 @@ final class DirectoryLogins {
         int start = DirectoryAccounts.owns(typed) ? DirectoryAccounts.PREFIX.length() : 0;
         String name = spelling(typed.substring(start));
         String folded = name.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);
-        Lock turn = turns.get(Math.floorMod(Objects.hash(ip, folded), TURNS));
+        Lock turn = failedLogins.turn(ip, folded);
         await(turn);
         try {
             FaultException.throwIfPresent(failedLogins.refusal(ip, folded));

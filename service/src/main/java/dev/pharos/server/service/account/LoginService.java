@@ -14,15 +14,10 @@ import dev.pharos.server.spi.Directory;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Principal;
 import dev.pharos.server.state.SubjectMachine;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Checks the passwords of local accounts, LDAP users and API tokens.
@@ -41,8 +36,6 @@ public final class LoginService {
     public static final Fault WRONG_PASSWORD =
             new Fault.Unauthenticated(new Phrase("unknown user or wrong password"));
 
-    private static final int TURNS = 256;
-
     /**
      * A dummy password hash for unknown users. Checking it makes the login of an unknown user take
      * as long as a login with a wrong password.
@@ -58,13 +51,6 @@ public final class LoginService {
     private final PasswordHasher hasher = new PasswordHasher();
     private final FailedLogins failedLogins;
     private final RecentPasswords passwords = new RecentPasswords();
-
-    /**
-     * Striped locks, chosen by address and user name. A login holds its lock while its password is
-     * checked.
-     */
-    private final List<Lock> turns =
-            Stream.<Lock>generate(ReentrantLock::new).limit(TURNS).toList();
 
     private volatile Optional<DirectoryLogins> directory = Optional.empty();
 
@@ -173,7 +159,8 @@ public final class LoginService {
         Optional<Fault> refusal = failedLogins.refusal(ip, name);
         return refusal.isPresent()
                 ? OutcomeStages.refused(refusal.get())
-                : onTask(runtime, () -> compareInTurn(ip, name, password));
+                : CompletableFuture.supplyAsync(
+                        () -> compareInTurn(ip, name, password), runtime.tasks());
     }
 
     /**
@@ -184,13 +171,9 @@ public final class LoginService {
         return local(name).filter(one -> passwords.isKnown(name, one.passwordHash(), password));
     }
 
-    /**
-     * Checks a password while holding the lock for this client address and user name. Without the
-     * lock, an attacker could avoid the delay after failed logins by guessing passwords in
-     * parallel.
-     */
+    /** Checks a password while holding the lock for this client address and user name. */
     private User compareInTurn(String ip, String name, String password) {
-        Lock turn = turns.get(Math.floorMod(Objects.hash(ip, name), turns.size()));
+        Lock turn = failedLogins.turn(ip, name);
         turn.lock();
         try {
             Optional<User> recent = recent(name, password);
@@ -219,28 +202,13 @@ public final class LoginService {
 
     /** Returns whether this is the user's current password. */
     CompletionStage<Boolean> isSame(String password, User user) {
-        return onTask(runtime, () -> hasher.matches(password, user.passwordHash()));
+        return CompletableFuture.supplyAsync(
+                () -> hasher.matches(password, user.passwordHash()), runtime.tasks());
     }
 
     /** Returns the hash of a new password. */
     CompletionStage<String> hash(String password) {
-        return onTask(runtime, () -> hasher.hash(password));
-    }
-
-    static <T> CompletionStage<T> onTask(NodeRuntime runtime, Supplier<T> work) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        runtime.tasks()
-                .execute(
-                        () -> {
-                            try {
-                                result.complete(work.get());
-                            } catch (RuntimeException e) {
-                                // Pass the exception to the caller. If it escaped from the task,
-                                // the node would stop.
-                                result.completeExceptionally(e);
-                            }
-                        });
-        return result;
+        return CompletableFuture.supplyAsync(() -> hasher.hash(password), runtime.tasks());
     }
 
     /** Returns whether an administrator with this name exists. */

@@ -7,7 +7,6 @@ import dev.pharos.core.config.Author;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.Secrets;
-import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.login.IdentityProvider.Identity;
 import dev.pharos.server.state.SubjectMachine;
@@ -79,10 +78,7 @@ public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWri
         writer.ensure(
                 () -> find(identity).filter(ProviderAccounts::isProgram).isEmpty(),
                 new AccessCommand.ChangePassword(
-                        name,
-                        newHash(identity, PERSON),
-                        AccessWriter.author(Caller.NODE),
-                        writer.millis()));
+                        name, newHash(identity, PERSON), AccessWriter.NODE, writer.millis()));
         return find(identity).orElseThrow(() -> FaultException.notFound(new Phrase("user"), name));
     }
 
@@ -101,14 +97,13 @@ public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWri
         String hash = newHash(identity, kind);
         writer.ensure(
                 () -> find(identity).isPresent(),
-                new AccessCommand.CreateUser(
-                        name, hash, AccessWriter.author(Caller.NODE), writer.millis()));
+                new AccessCommand.CreateUser(name, hash, AccessWriter.NODE, writer.millis()));
         return find(identity).orElseThrow(() -> FaultException.notFound(new Phrase("user"), name));
     }
 
     /** Gives the account exactly these roles, and returns the account. */
     User setRoles(User user, List<String> roles) {
-        Author by = AccessWriter.author(Caller.NODE);
+        Author by = AccessWriter.NODE;
         for (String role : user.roles()) {
             if (!roles.contains(role)) {
                 writer.ensure(

@@ -20,8 +20,10 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -108,8 +110,7 @@ public final class ProviderLogins {
             return OutcomeStages.refused(
                     new Fault.Busy(new Phrase("the queue of new JWTs"), VERIFYING_MAX));
         }
-        return LoginService.onTask(
-                runtime,
+        Supplier<VerifiedToken> check =
                 () -> {
                     try {
                         return verifyNow(token);
@@ -118,7 +119,8 @@ public final class ProviderLogins {
                     } finally {
                         room.release();
                     }
-                });
+                };
+        return CompletableFuture.supplyAsync(check, runtime.tasks());
     }
 
     private VerifiedToken verifyNow(String token) throws SignInException {
@@ -137,7 +139,9 @@ public final class ProviderLogins {
                 && !user.roles().equals(roles)) {
             // The request has the roles of its JWT, so it need not wait for the account. If the
             // update fails, the next JWT repeats it.
-            var _ = LoginService.onTask(runtime, () -> accounts.setRoles(user, roles));
+            var _ =
+                    CompletableFuture.runAsync(
+                            () -> accounts.setRoles(user, roles), runtime.tasks());
         }
         Principal principal = new Principal.Bearer(user.name(), roles, () -> false);
         long untilMillis = identity.validUntilMillis();

@@ -11,12 +11,12 @@ import dev.pharos.server.auth.TokenSigner.Claims;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.SubjectMachine;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -72,11 +72,11 @@ public final class SessionTokens {
 
     /** Returns the content of a token if its signature is valid. */
     Optional<Claims> read(String token) {
-        return currentSigner(accounts.view()).flatMap(keyed -> keyed.signer().verify(token));
+        return currentSigner().flatMap(keyed -> keyed.signer().verify(token));
     }
 
     boolean hasKey() {
-        return currentSigner(accounts.view()).isPresent();
+        return currentSigner().isPresent();
     }
 
     /**
@@ -84,32 +84,25 @@ public final class SessionTokens {
      * generated on first use.
      */
     private CompletionStage<KeyedSigner> signer() {
-        Optional<KeyedSigner> current = currentSigner(accounts.view());
+        Optional<KeyedSigner> current = currentSigner();
         if (current.isPresent()) {
             return CompletableFuture.completedStage(current.get());
         }
-        byte[] key = new byte[TokenSigner.KEY_MIN];
-        new SecureRandom().nextBytes(key);
+        byte[] key = Secrets.randomBytes(TokenSigner.KEY_MIN);
         SetSigningKey command =
                 new SetSigningKey(
                         Base64.getEncoder().encodeToString(key),
-                        AccessWriter.author(Caller.NODE),
+                        AccessWriter.NODE,
                         runtime.millis());
         return writer.append(Caller.NODE, command)
                 .handle(
                         (_, failure) ->
-                                currentSigner(accounts.view())
-                                        .<CompletionStage<KeyedSigner>>map(
-                                                CompletableFuture::completedStage)
-                                        .orElseGet(() -> CompletableFuture.failedStage(failure)))
-                .thenCompose(stage -> stage);
+                                currentSigner()
+                                        .orElseThrow(() -> new CompletionException(failure)));
     }
 
-    private Optional<KeyedSigner> currentSigner(AccessView view) {
-        Optional<String> key =
-                settings.key().isPresent()
-                        ? settings.key().map(TokenKey::base64)
-                        : view.signingKey();
+    private Optional<KeyedSigner> currentSigner() {
+        Optional<String> key = settings.key().map(TokenKey::base64).or(accounts.view()::signingKey);
         if (key.isEmpty()) {
             return Optional.empty();
         }

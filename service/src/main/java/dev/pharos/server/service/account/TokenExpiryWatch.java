@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.function.Supplier;
 
 /** Warns the operator about API tokens that are in use and expire soon. Thread-safe. */
-public final class TokenExpiryWatch {
+public record TokenExpiryWatch(Supplier<AccessView> accounts, Findings findings) {
     private static final Duration WARNING = Duration.ofDays(14);
 
     /**
@@ -16,14 +16,6 @@ public final class TokenExpiryWatch {
      * job.
      */
     private static final Duration IN_USE = Duration.ofDays(35);
-
-    private final Supplier<AccessView> accounts;
-    private final Findings findings;
-
-    public TokenExpiryWatch(Supplier<AccessView> accounts, Findings findings) {
-        this.accounts = accounts;
-        this.findings = findings;
-    }
 
     /**
      * Updates the findings. The finding of a token stays after the expiry, because its clients are

@@ -1,6 +1,5 @@
 package dev.pharos.server.service.agent;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -243,12 +242,8 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
      */
     private CompletionStage<Void> change(
             Caller caller, AgentName name, Function<Document, List<ConfigEdit>> plan) {
-        return store.catchUp()
-                .thenCompose(
-                        _ ->
-                                store.change(
-                                        caller,
-                                        () -> plan.apply(store.read(caller, name.index()))));
+        return store.afterCatchUp(
+                () -> store.change(caller, () -> plan.apply(store.read(caller, name.index()))));
     }
 
     private ConfigEdit put(Document index, Agent agent) {
@@ -268,7 +263,7 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
     }
 
     private static FaultException refusal(AgentName name, Phrase reason) {
-        return new FaultException(new Fault.FailedPrecondition(Topic.AGENT, name.name(), reason));
+        return FaultException.failedPrecondition(Topic.AGENT, name.name(), reason);
     }
 
     private static FaultException missing(AgentName name) {

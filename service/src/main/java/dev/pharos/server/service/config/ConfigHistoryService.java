@@ -88,7 +88,7 @@ public record ConfigHistoryService(
     public Optional<Successor> successor(Caller caller, HistoryRow.RowWithBody change) {
         HistoryRow row = change.row();
         // The view comes first, so that a concurrent change is found among the rows.
-        Optional<ConfigView> view = stateMachine.find(row.key()).map(found -> found.value());
+        Optional<ConfigView> view = stateMachine.view(row.key());
         Optional<String> gray = row.gray().map(GrayRelease.Rule::name);
         Optional<HistoryRow> next =
                 rows(caller, row.key()).reversed().stream()
@@ -100,7 +100,7 @@ public record ConfigHistoryService(
             case INSERT -> Optional.of(successor(change));
             case UPDATE ->
                     next.isEmpty()
-                            ? view.flatMap(now -> content(now, gray))
+                            ? view.flatMap(now -> now.content(gray))
                                     .map(content -> new Successor(content, Optional.empty()))
                             : next.filter(one -> one.operation() != HistoryRow.Operation.INSERT)
                                     .flatMap(one -> row(one.number()))
@@ -110,12 +110,6 @@ public record ConfigHistoryService(
 
     private static Successor successor(HistoryRow.RowWithBody row) {
         return new Successor(row.body().content(), Optional.of(row));
-    }
-
-    private static Optional<ConfigContent> content(ConfigView view, Optional<String> gray) {
-        return gray.isPresent()
-                ? view.gray(gray.get()).map(GrayRelease::content)
-                : view.formal().map(Configuration::content);
     }
 
     /**

@@ -83,8 +83,8 @@ public record ConfigListenService(
      */
     private boolean differs(ListenedConfig held, ConfigReader reader) {
         return stateMachine
-                .find(held.key())
-                .flatMap(view -> view.value().select(reader))
+                .view(held.key())
+                .flatMap(view -> view.select(reader))
                 .map(ConfigView.SelectedVersion::content)
                 .map(content -> content.isReadable() && !content.md5().equals(held.md5()))
                 .orElseGet(() -> !held.md5().equals(ConfigContent.NO_MD5));

@@ -151,10 +151,7 @@ public final class ConfigService {
         String name = GrayRelease.TagRule.nameOf(tag);
         boolean isBeta =
                 tag.equals(GrayRelease.AddressRule.NAME)
-                        && stateMachine
-                                .find(key)
-                                .flatMap(view -> view.value().gray(name))
-                                .isEmpty();
+                        && stateMachine.view(key).flatMap(view -> view.gray(name)).isEmpty();
         return isBeta ? tag : name;
     }
 
@@ -165,6 +162,11 @@ public final class ConfigService {
     public Optional<EncodedValue<ConfigView>> find(Caller caller, ConfigKey key) {
         log.access().requireRead(caller, key);
         return stateMachine.findConclusively(() -> stateMachine.find(key));
+    }
+
+    /** Returns the current main version of a configuration. */
+    public Optional<Configuration> findFormal(Caller caller, ConfigKey key) {
+        return find(caller, key).flatMap(view -> view.value().formal());
     }
 
     /**
@@ -181,7 +183,7 @@ public final class ConfigService {
             FaultException.throwIfPresent(reader.tag().flatMap(validator::tag));
         }
         return stateMachine.findConclusively(
-                () -> stateMachine.find(key).flatMap(view -> view.value().select(reader)));
+                () -> stateMachine.view(key).flatMap(view -> view.select(reader)));
     }
 
     /**
@@ -260,8 +262,8 @@ public final class ConfigService {
     public Optional<Configuration> findReplaced(Caller caller, ConfigKey key) {
         log.access().requireWrite(caller, key);
         return stateMachine
-                .findConclusively(() -> stateMachine.find(key))
-                .flatMap(view -> view.value().formal());
+                .findConclusively(() -> stateMachine.view(key))
+                .flatMap(ConfigView::formal);
     }
 
     private List<Configuration> readable(

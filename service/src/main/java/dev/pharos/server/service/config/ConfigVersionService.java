@@ -47,8 +47,7 @@ public record ConfigVersionService(ConfigService configs) {
     public void edit(Caller caller, ConfigEdit.Patch patch, Optional<Long> row) {
         Optional<HistoryRow.Body> former = row.map(number -> version(caller, patch.key(), number));
         StageFailures.await(configs.catchUp());
-        Optional<Configuration> current =
-                configs.find(caller, patch.key()).flatMap(view -> view.value().formal());
+        Optional<Configuration> current = configs.findFormal(caller, patch.key());
         ConfigEdit edit =
                 former.map(body -> new Rollback(body, current).complete(patch)).orElse(patch);
         StageFailures.await(configs.write(caller, edit));

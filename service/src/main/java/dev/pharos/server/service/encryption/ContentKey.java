@@ -3,6 +3,7 @@ package dev.pharos.server.service.encryption;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.auth.Secrets;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -10,7 +11,6 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -36,9 +36,9 @@ final class ContentKey {
     private final byte[] forNonces;
 
     ContentKey(byte[] secret) {
-        this.id = HexFormat.of().formatHex(hmac(secret, "id"), 0, ID_BYTES);
-        this.forTexts = new SecretKeySpec(hmac(secret, "text"), "AES");
-        this.forNonces = hmac(secret, "nonce");
+        this.id = HexFormat.of().formatHex(Secrets.hmac(secret, "id"), 0, ID_BYTES);
+        this.forTexts = new SecretKeySpec(Secrets.hmac(secret, "text"), "AES");
+        this.forNonces = Secrets.hmac(secret, "nonce");
     }
 
     /**
@@ -55,7 +55,7 @@ final class ContentKey {
     }
 
     String encrypt(ConfigKey name, String text) {
-        byte[] nonce = Arrays.copyOf(hmac(forNonces, name + "\0" + text), NONCE_BYTES);
+        byte[] nonce = Arrays.copyOf(Secrets.hmac(forNonces, name + "\0" + text), NONCE_BYTES);
         try {
             byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, nonce).doFinal(text.getBytes(UTF_8));
             byte[] whole =
@@ -89,15 +89,5 @@ final class ContentKey {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, forTexts, new GCMParameterSpec(TAG_BITS, nonce));
         return cipher;
-    }
-
-    private static byte[] hmac(byte[] key, String text) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return mac.doFinal(text.getBytes(UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime does not support HMAC-SHA256", e);
-        }
     }
 }

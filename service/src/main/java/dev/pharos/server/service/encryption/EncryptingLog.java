@@ -9,7 +9,6 @@ import dev.pharos.core.config.ConfigCommand.Publish;
 import dev.pharos.core.config.ConfigCommand.Step;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigOutcome;
-import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.encryption.EncryptionView;
 import dev.pharos.core.model.ConfigKey;
@@ -166,11 +165,7 @@ public record EncryptingLog(
 
     private String storedMd5(ConfigKey key, Optional<GrayRelease.Rule> gray, String md5) {
         return Optional.ofNullable(configs.storedCiphers().get(key))
-                .flatMap(
-                        view ->
-                                gray.isPresent()
-                                        ? view.gray(gray.get().name()).map(GrayRelease::content)
-                                        : view.formal().map(Configuration::content))
+                .flatMap(view -> view.content(gray.map(GrayRelease.Rule::name)))
                 .filter(stored -> keys.apply(key, stored).requireReadable().md5().equals(md5))
                 .map(ConfigContent::md5)
                 .orElse(md5);

@@ -6,6 +6,7 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.store.Decryption;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
@@ -43,9 +43,7 @@ public final class KeyFile implements Decryption {
 
     /** Generates a new key, as a line for the key file. */
     public static String newKey() {
-        byte[] secret = new byte[ContentKey.BYTES];
-        new SecureRandom().nextBytes(secret);
-        return Base64.getEncoder().encodeToString(secret);
+        return Base64.getEncoder().encodeToString(Secrets.randomBytes(ContentKey.BYTES));
     }
 
     public boolean isSet() {

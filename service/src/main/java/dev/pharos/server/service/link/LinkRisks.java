@@ -25,7 +25,7 @@ import java.util.Set;
  * Refuses a change that would make a link delete, overwrite or disclose configurations. The refusal
  * names them, so that the operator can confirm the change. All methods block.
  */
-record LinkRisks(ThisSide here, OtherSide.Connector connector) {
+record LinkRisks(ThisSide here) {
     private static final int NAMED_MAX = 50;
 
     /**
@@ -40,7 +40,7 @@ record LinkRisks(ThisSide here, OtherSide.Connector connector) {
                         ? new Phrase("in this cluster")
                         : new Phrase("at {link}").with("link", link.name());
         ConfigPlan plan;
-        try (OtherSide other = LinkSession.connect(connector, here, link)) {
+        try (OtherSide other = LinkSession.connect(here, link)) {
             List<Namespace> namespaces =
                     Survey.take(here, other, link, other.namespacesOfServices()).namespaces();
             plan =

@@ -56,21 +56,15 @@ final class LinkRules {
         checkList("to", connection.addresses());
         checkList("namespaces", link.scope().namespaces().stream().map(Namespace::id).toList());
         checkList("services", link.scope().services());
-        checkSize("user", connection.user().length(), TEXT_MAX);
-        checkSize("password", connection.password().length(), TEXT_MAX);
-        checkSize("localUser", link.configs().localUser().length(), TEXT_MAX);
-        checkSize("trust", connection.trust().length(), TRUST_MAX);
+        FaultException.requireAtMost("user", connection.user().length(), TEXT_MAX);
+        FaultException.requireAtMost("password", connection.password().length(), TEXT_MAX);
+        FaultException.requireAtMost("localUser", link.configs().localUser().length(), TEXT_MAX);
+        FaultException.requireAtMost("trust", connection.trust().length(), TRUST_MAX);
     }
 
     private static void checkList(String field, List<String> values) {
-        checkSize(field, values.size(), LIST_MAX);
-        values.forEach(value -> checkSize(field, value.length(), TEXT_MAX));
-    }
-
-    private static void checkSize(String field, int size, int max) {
-        if (size > max) {
-            throw FaultException.tooLarge(field, size, max);
-        }
+        FaultException.requireAtMost(field, values.size(), LIST_MAX);
+        values.forEach(value -> FaultException.requireAtMost(field, value.length(), TEXT_MAX));
     }
 
     private static void require(boolean isValid, String field, Object value, Phrase expected) {

@@ -10,10 +10,8 @@ import dev.pharos.server.service.link.instances.InstanceSync;
 import dev.pharos.server.service.link.move.MoveChecklist;
 import dev.pharos.server.service.link.move.MoveScan;
 import dev.pharos.server.service.link.side.Backoff;
-import dev.pharos.server.service.link.side.LinkLog;
 import dev.pharos.server.service.link.side.LinkSession;
 import dev.pharos.server.service.link.side.LoginException;
-import dev.pharos.server.service.link.side.OtherSide;
 import dev.pharos.server.service.link.side.Pace;
 import dev.pharos.server.service.link.side.Survey;
 import dev.pharos.server.service.link.side.ThisSide;
@@ -67,8 +65,6 @@ final class LinkRunner {
 
     private final ThisSide here;
     private final NodeRuntime runtime;
-    private final OtherSide.Connector connector;
-    private final LinkLog log;
     private final BooleanSupplier leads;
     private final InstanceSync instances;
     private final ConfigSync configs;
@@ -97,20 +93,14 @@ final class LinkRunner {
     private int failedPolls;
     private Set<Namespace> undefined = Set.of();
 
-    LinkRunner(
-            ThisSide here,
-            OtherSide.Connector connector,
-            LinkLog log,
-            Link link,
-            BooleanSupplier leads) {
+    LinkRunner(ThisSide here, Link link, BooleanSupplier leads) {
         this.here = here;
         this.runtime = here.runtime();
-        this.connector = connector;
-        this.log = log;
+
         this.link = link;
         this.leads = leads;
         this.instances = new InstanceSync(here, this::link, leads);
-        this.configs = new ConfigSync(here, log, instances::namespacesWithCopies);
+        this.configs = new ConfigSync(here, instances::namespacesWithCopies);
     }
 
     void start() {
@@ -217,7 +207,7 @@ final class LinkRunner {
         tried = now.connection();
         connectDueMillis = nowMillis + TICK.toMillis();
         try {
-            adopt(LinkSession.open(connector, here, now, attempts++, instances::changedThere));
+            adopt(LinkSession.open(here, now, attempts++, instances::changedThere));
             refusedLogins.reset();
             refusals = 0;
         } catch (IOException e) {
@@ -282,7 +272,7 @@ final class LinkRunner {
         LinkSession now = session;
         Link synced = link;
         Optional<LinkView.Entry> entry =
-                log.find(synced.name()).filter(one -> one.link().equals(synced));
+                here.log().find(synced.name()).filter(one -> one.link().equals(synced));
         if (now == null
                 || !now.connection.equals(synced.connection())
                 || entry.isEmpty()

@@ -6,9 +6,7 @@ import dev.pharos.core.link.LinkView;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.service.link.side.LinkLog;
 import dev.pharos.server.service.link.side.LinkSession;
-import dev.pharos.server.service.link.side.OtherSide;
 import dev.pharos.server.service.link.side.Pace;
 import dev.pharos.server.service.link.side.ThisSide;
 import dev.pharos.server.spi.NodeRuntime;
@@ -49,8 +47,6 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     private static final int LASTING_CHECKS = 3;
 
     private final ThisSide here;
-    private final OtherSide.Connector connector;
-    private final LinkLog log;
     private final ClusterView view;
     private final Findings findings;
     private final Map<String, LinkRunner> runners = new ConcurrentHashMap<>();
@@ -61,15 +57,9 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     private long followingSinceMillis;
     private volatile boolean leads;
 
-    public LinkRunners(
-            ThisSide here,
-            OtherSide.Connector connector,
-            LinkLog log,
-            ClusterView view,
-            Findings findings) {
+    public LinkRunners(ThisSide here, ClusterView view, Findings findings) {
         this.here = here;
-        this.connector = connector;
-        this.log = log;
+
         this.view = view;
         this.findings = findings;
         this.leaderSeenMillis = here.runtime().steadyMillis();
@@ -82,7 +72,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
                                 runners.values()
                                         .forEach(
                                                 runner -> runner.instances().changedHere(service)));
-        log.machine().setListener((_, _) -> here.runtime().tasks().execute(this::wake));
+        here.log().machine().setListener((_, _) -> here.runtime().tasks().execute(this::wake));
         wake();
     }
 
@@ -91,7 +81,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
      * on them.
      */
     private synchronized void wake() {
-        List<LinkView.Entry> entries = log.entries();
+        List<LinkView.Entry> entries = here.log().entries();
         if (watch == null && !timer.isClosed() && !entries.isEmpty()) {
             NodeRuntime runtime = here.runtime();
             leaderSeenMillis = runtime.steadyMillis();
@@ -142,7 +132,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     }
 
     private synchronized void step() {
-        if (timer.isClosed() || (log.entries().isEmpty() && runners.isEmpty())) {
+        if (timer.isClosed() || (here.log().entries().isEmpty() && runners.isEmpty())) {
             return;
         }
         ClusterView.Cluster cluster = view.now();
@@ -160,8 +150,8 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
                 nowMillis - leaderSeenMillis > LEADERLESS_MILLIS
                         && firstReachable(cluster).equals(cluster.self());
         // While this node replays its log, its links and instances may be outdated.
-        if ((leads || standsIn) && !log.machine().isStale()) {
-            log.entries().stream()
+        if ((leads || standsIn) && !here.log().machine().isStale()) {
+            here.log().entries().stream()
                     .map(LinkView.Entry::link)
                     .filter(link -> !runners.containsKey(link.name()))
                     .forEach(this::run);
@@ -171,7 +161,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     /** Returns whether the runner was closed. */
     private boolean updateOrClose(LinkRunner runner, ClusterView.Cluster cluster) {
         Link link = runner.link();
-        var entry = log.find(link.name()).filter(one -> one.link().id().equals(link.id()));
+        var entry = here.log().find(link.name()).filter(one -> one.link().id().equals(link.id()));
         if (entry.isEmpty() || isReplaced(runner, entry.get(), cluster)) {
             runner.close();
             return true;
@@ -187,14 +177,14 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
      */
     private void warmUp(Link link) {
         try {
-            LinkSession.connect(connector, here, link).close();
+            LinkSession.connect(here, link).close();
         } catch (IOException | RuntimeException _) {
             // The node that runs the link reports the problem.
         }
     }
 
     private void run(Link link) {
-        LinkRunner runner = new LinkRunner(here, connector, log, link, () -> leads);
+        LinkRunner runner = new LinkRunner(here, link, () -> leads);
         runners.put(link.name(), runner);
         runner.start();
     }
@@ -228,7 +218,8 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
                 && entry.takeOverTerm() < term(cluster)
                 && recording.add(name)) {
             var _ =
-                    log.log()
+                    here.log()
+                            .log()
                             .append(new LinkCommand.TakeOver(name, term(cluster)))
                             .whenComplete((_, _) -> recording.remove(name));
         }

@@ -12,7 +12,6 @@ import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.link.LinkReport.RunningLink;
 import dev.pharos.server.service.link.LinkReport.Silence;
 import dev.pharos.server.service.link.LinkReport.SilentLink;
-import dev.pharos.server.service.link.side.LinkLog;
 import dev.pharos.server.service.link.side.LinkSession;
 import dev.pharos.server.service.link.side.OtherSide;
 import dev.pharos.server.service.link.side.Pace;
@@ -42,8 +41,6 @@ import java.util.function.UnaryOperator;
  */
 public record LinkService(
         ThisSide here,
-        OtherSide.Connector connector,
-        LinkLog log,
         CommandWriter writer,
         LinkRunners runners,
         Function<NodeId, LinkControl> controls) {
@@ -65,7 +62,11 @@ public record LinkService(
         catchUp(caller);
         List<Link> links =
                 name.map(one -> List.of(require(one)))
-                        .orElseGet(() -> log.entries().stream().map(LinkView.Entry::link).toList());
+                        .orElseGet(
+                                () ->
+                                        here.log().entries().stream()
+                                                .map(LinkView.Entry::link)
+                                                .toList());
         return links.stream().map(link -> report(link, withClients)).toList().stream()
                 .map(StageFailures::await)
                 .toList();
@@ -105,7 +106,7 @@ public record LinkService(
     /** Returns what a new link would copy. Changes nothing on either side. */
     public LinkPreview preview(Caller caller, String name, UnaryOperator<Link> options) {
         Link link = newLink(caller, name, options);
-        try (OtherSide other = LinkSession.connect(connector, here, link)) {
+        try (OtherSide other = LinkSession.connect(here, link)) {
             return LinkPreview.of(here, other, link);
         } catch (IOException e) {
             throw unusable(link, e);
@@ -136,10 +137,11 @@ public record LinkService(
         boolean isTurned =
                 direction != before.configs().direction() && direction != Link.Direction.NONE;
         // The link forgets its records when it gets other addresses.
-        Optional<LinkView.Entry> records = log.find(name).filter(_ -> shareAddress(link, before));
+        Optional<LinkView.Entry> records =
+                here.log().find(name).filter(_ -> shareAddress(link, before));
         if (!isForced && isTurned && records.isPresent()) {
             var problems = status(before, true).map(LinkStatus::problems).orElse(List.of());
-            new LinkRisks(here, connector).checkTurn(records.get().with(link), problems);
+            new LinkRisks(here).checkTurn(records.get().with(link), problems);
         }
 
         StageFailures.await(writer.append(caller, new LinkCommand.Save(link, false)));
@@ -152,7 +154,7 @@ public record LinkService(
 
     /** Throws if a link would send secrets to its other side once encryption is stopped. */
     public void checkDecryption() {
-        log.entries().forEach(new LinkRisks(here, connector)::checkDecryption);
+        here.log().entries().forEach(new LinkRisks(here)::checkDecryption);
     }
 
     /** Removes a link and its copies of instances. Copied configurations stay on both sides. */
@@ -224,19 +226,20 @@ public record LinkService(
     private void catchUp(Caller caller) {
         writer.access().requireAdmin(caller, LINKS);
         StageFailures.awaitQuietly(
-                log.log().barrier().toCompletableFuture(), Duration.ofSeconds(5));
-        log.machine().requireCaughtUp();
+                here.log().log().barrier().toCompletableFuture(), Duration.ofSeconds(5));
+        here.log().machine().requireCaughtUp();
     }
 
     private Link require(String name) {
-        return log.find(name)
+        return here.log()
+                .find(name)
                 .map(LinkView.Entry::link)
                 .orElseThrow(() -> FaultException.notFound(new Phrase("link"), name));
     }
 
     private Link newLink(Caller caller, String name, UnaryOperator<Link> options) {
         catchUp(caller);
-        if (log.find(name).isPresent()) {
+        if (here.log().find(name).isPresent()) {
             throw FaultException.failedPrecondition(
                     new Phrase("link"),
                     name,
@@ -256,7 +259,7 @@ public record LinkService(
         if (!user.isEmpty() && here.accounts().get().users().get(user).isEmpty()) {
             throw FaultException.invalid("localUser", user, new Phrase("a user of this cluster"));
         }
-        for (LinkView.Entry entry : log.entries()) {
+        for (LinkView.Entry entry : here.log().entries()) {
             Link other = entry.link();
             if (!other.name().equals(link.name())
                     && other.scope().overlaps(link.scope())
@@ -274,7 +277,7 @@ public record LinkService(
 
     private void checkConnection(Link link) {
         try {
-            LinkSession.connect(connector, here, link).close();
+            LinkSession.connect(here, link).close();
         } catch (IOException e) {
             throw unusable(link, e);
         }

@@ -83,14 +83,8 @@ public final class LockService implements AutoCloseable {
             if (name.key().isEmpty()) {
                 throw FaultException.invalid("key", "", new Phrase("the name of the lock"));
             }
-            requireShort("key", name.key());
-            requireShort("owner", owner);
-        }
-
-        private static void requireShort(String field, String text) {
-            if (text.length() > TEXT_MAX) {
-                throw FaultException.tooLarge(field, text.length(), TEXT_MAX);
-            }
+            FaultException.requireAtMost("key", name.key().length(), TEXT_MAX);
+            FaultException.requireAtMost("owner", owner.length(), TEXT_MAX);
         }
     }
 

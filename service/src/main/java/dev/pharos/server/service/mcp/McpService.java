@@ -1,6 +1,5 @@
 package dev.pharos.server.service.mcp;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -8,7 +7,6 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
 import dev.pharos.server.service.mcp.McpStore.VersionKey;
 import dev.pharos.server.service.mcp.McpVersionWriter.Change;
@@ -61,12 +59,7 @@ public final class McpService {
             McpSpecification specification,
             Optional<String> tools,
             Optional<String> resources,
-            Optional<Instance.Address> address) {
-        private Change as(Caller caller, VersionKey key, boolean isListed, boolean isLatest) {
-            return new Change(
-                    caller, key, specification, tools, resources, address, isListed, isLatest);
-        }
-    }
+            Optional<Instance.Address> address) {}
 
     /**
      * A version of an MCP server, as it is returned to clients.
@@ -128,7 +121,7 @@ public final class McpService {
      */
     public CompletionStage<String> create(
             Caller caller, Namespace namespace, Publication publication) {
-        return versions.catchUp().thenCompose(_ -> release(caller, namespace, publication, true));
+        return versions.supplyAfterCatchUp(() -> release(caller, namespace, publication, true));
     }
 
     /**
@@ -137,15 +130,15 @@ public final class McpService {
      */
     public CompletionStage<String> release(
             Caller caller, Namespace namespace, Publication publication) {
-        return versions.catchUp().thenCompose(_ -> release(caller, namespace, publication, false));
+        return versions.supplyAfterCatchUp(() -> release(caller, namespace, publication, false));
     }
 
-    private CompletionStage<String> release(
+    private String release(
             Caller caller, Namespace namespace, Publication publication, boolean isNew) {
         McpSpecification released = publication.specification();
         Optional<McpServer> known = find(caller, Reference.named(namespace, released.name()));
         if (isNew && known.isPresent() && known.get().version(released.number()).isEmpty()) {
-            return refused(
+            throw FaultException.failedPrecondition(
                     Topic.MCP_SERVER,
                     released.name(),
                     new Phrase("it already exists; update it instead"));
@@ -156,10 +149,12 @@ public final class McpService {
                         .orElseGet(() -> McpServer.newId(namespace, released.name()));
         McpVersionWriter.requireName(store.server(caller, namespace, id), released.name());
         if (known.flatMap(server -> server.version(released.number())).isPresent()) {
-            return refused(Topic.MCP_VERSION, released.title(), new Phrase("it exists already"));
+            throw FaultException.failedPrecondition(
+                    Topic.MCP_VERSION, released.title(), new Phrase("it exists already"));
         }
         VersionKey key = new VersionKey(namespace, id, released.number());
-        return writer.publish(publication.as(caller, key, false, true)).thenApply(_ -> id);
+        writer.publish(new Change(caller, key, publication, false, true));
+        return id;
     }
 
     /**
@@ -170,8 +165,8 @@ public final class McpService {
      */
     public CompletionStage<Void> update(
             Caller caller, Reference reference, Publication publication, boolean isLatest) {
-        return versions.catchUp()
-                .thenCompose(_ -> writer.publish(change(caller, reference, publication, isLatest)));
+        return versions.afterCatchUp(
+                () -> writer.publish(change(caller, reference, publication, isLatest)));
     }
 
     private Change change(
@@ -183,7 +178,7 @@ public final class McpService {
         }
         VersionKey key = new VersionKey(reference.namespace(), server.id(), sent.number());
         boolean isListed = server.version(sent.number()).isPresent();
-        return publication.as(caller, key, isListed, isLatest);
+        return new Change(caller, key, publication, isListed, isLatest);
     }
 
     /**
@@ -192,11 +187,10 @@ public final class McpService {
      */
     public CompletionStage<Void> remove(
             Caller caller, Reference reference, Optional<String> version) {
-        return versions.catchUp().thenCompose(_ -> removeNow(caller, reference, version));
+        return versions.afterCatchUp(() -> removeNow(caller, reference, version));
     }
 
-    private CompletionStage<Void> removeNow(
-            Caller caller, Reference reference, Optional<String> version) {
+    private void removeNow(Caller caller, Reference reference, Optional<String> version) {
         McpServer server = require(caller, reference);
         List<VersionKey> removed =
                 keys(reference, server).stream()
@@ -205,7 +199,7 @@ public final class McpService {
         if (removed.isEmpty()) {
             throw missing(server, version.orElse(""));
         }
-        return writer.remove(caller, removed);
+        writer.remove(caller, removed);
     }
 
     /**
@@ -222,10 +216,9 @@ public final class McpService {
             Instance.Address address) {
         McpSpecification offered = detail(connection.caller(), reference, version).specification();
         if (offered.endpoints().isEmpty()) {
-            return OutcomeStages.refused(
-                    new Fault.NotFound(
-                            new Phrase("service for the endpoints of the MCP server version"),
-                            offered.title()));
+            throw FaultException.notFound(
+                    new Phrase("service for the endpoints of the MCP server version"),
+                    offered.title());
         }
         ServiceName service = offered.endpoints().get().service();
         return endpoints.register(
@@ -274,10 +267,6 @@ public final class McpService {
         return store.server(caller, namespace, McpServer.newId(namespace, name))
                 .filter(server -> server.name().equals(name))
                 .or(() -> servers(caller, namespace, name::equals).stream().findFirst());
-    }
-
-    private static <T> CompletionStage<T> refused(Topic topic, String name, Phrase reason) {
-        return OutcomeStages.refused(new Fault.FailedPrecondition(topic, name, reason));
     }
 
     private static FaultException missing(McpServer server, String version) {

@@ -7,9 +7,7 @@ import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
 import dev.pharos.server.service.mcp.McpStore.VersionKey;
@@ -17,15 +15,12 @@ import dev.pharos.server.service.versioned.VersionEndpoints;
 import dev.pharos.server.service.versioned.VersionStore;
 import dev.pharos.server.service.versioned.VersionStore.Document;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.StageFailures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Publishes and removes versions of MCP servers.
@@ -36,8 +31,8 @@ import java.util.concurrent.CompletionStage;
  * refused. If an update of an existing version fails halfway, the version has the new description
  * and the old tools until the update is retried.
  *
- * <p>Errors fail the returned stage with a {@code FaultException}. The class is thread-safe and
- * never blocks.
+ * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and its methods
+ * block.
  */
 record McpVersionWriter(
         VersionStore versions, AccessControl access, McpStore store, VersionEndpoints endpoints) {
@@ -51,18 +46,13 @@ record McpVersionWriter(
     /**
      * A publication in progress.
      *
-     * @param tools the new tools, or empty to keep the existing tools
-     * @param resources the new resources, or empty to keep the existing resources
      * @param isListed whether the version already exists
      * @param isLatest whether the version becomes the latest version
      */
     record Change(
             Caller caller,
             VersionKey key,
-            McpSpecification sent,
-            Optional<String> tools,
-            Optional<String> resources,
-            Optional<Instance.Address> address,
+            McpService.Publication sent,
             boolean isListed,
             boolean isLatest) {}
 
@@ -70,35 +60,39 @@ record McpVersionWriter(
      * Publishes a version. Fails with {@code FailedPrecondition} if another request is publishing
      * the same version.
      */
-    CompletionStage<Void> publish(Change change) {
+    void publish(Change change) {
         requireWrite(change.caller(), change.key());
-        if (change.resources().isPresent()) {
+        if (change.sent().resources().isPresent()) {
             access.requireWrite(change.caller(), change.key().resources());
         }
         Document before = versions.read(change.caller(), change.key().description());
         McpSpecification complete =
                 complete(change, store.specification(before).filter(_ -> change.isListed()));
-        if (change.address().isPresent()) {
+        if (change.sent().address().isPresent()) {
             // Checks the permission for the endpoints first, so that a refusal changes nothing.
             complete.endpoints()
                     .ifPresent(at -> access.requireWrite(change.caller(), at.service()));
         }
         if (!change.isListed() && before.config().filter(this::isRecent).isPresent()) {
-            return OutcomeStages.refused(busy(change));
+            throw busy(change);
         }
         ConfigEdit.Replace description = store.putDescription(before, change.key(), complete);
         String md5 = description.content().md5();
-        return versions.writeSingly(change.caller(), List.of(description))
-                .exceptionallyCompose(
-                        failure ->
-                                StageFailures.is(Fault.Conflict.class, failure)
-                                        ? OutcomeStages.refused(busy(change))
-                                        : CompletableFuture.failedStage(failure))
-                .thenCompose(
-                        _ ->
-                                publishRest(change, complete, md5)
-                                        .exceptionallyCompose(
-                                                failure -> undo(change, md5, failure)));
+        try {
+            versions.writeSingly(change.caller(), List.of(description));
+        } catch (FaultException e) {
+            throw e.fault() instanceof Fault.Conflict ? busy(change) : e;
+        }
+        try {
+            publishRest(change, complete, md5);
+        } catch (FaultException e) {
+            if (!(e.fault() instanceof Fault.OutcomeUnknown)
+                    && !change.isListed()
+                    && isOwn(change, md5)) {
+                undo(change);
+            }
+            throw e;
+        }
     }
 
     private boolean isRecent(Configuration config) {
@@ -110,12 +104,12 @@ record McpVersionWriter(
      * current time added. Fields that the request omits keep their stored values.
      */
     private McpSpecification complete(Change change, Optional<McpSpecification> before) {
-        McpSpecification sent = change.sent();
+        McpSpecification sent = change.sent().specification();
         Endpoints own = Endpoints.own(change.key().namespace(), sent.name(), sent.number(), "");
         Endpoints former = before.flatMap(McpSpecification::endpoints).orElse(own);
-        Optional<String> toolsId = change.tools().map(_ -> change.key().tools().dataId());
+        Optional<String> toolsId = change.sent().tools().map(_ -> change.key().tools().dataId());
         Optional<String> resourcesId =
-                change.resources().map(_ -> change.key().resources().dataId());
+                change.sent().resources().map(_ -> change.key().resources().dataId());
         return new McpSpecification(
                 sent.name(),
                 new McpServer.Version(sent.number(), versions.now()),
@@ -132,34 +126,26 @@ record McpVersionWriter(
      *
      * @param md5 the md5 of the description that was written
      */
-    private CompletionStage<Void> publishRest(
-            Change change, McpSpecification complete, String md5) {
-        Caller caller = change.caller();
-        VersionKey key = change.key();
-        CompletionStage<Void> done =
-                putPart(change, key.tools(), change.tools(), md5)
-                        .thenCompose(
-                                _ -> putPart(change, key.resources(), change.resources(), md5));
-        if (complete.endpoints().isPresent() && change.address().isPresent()) {
+    private void publishRest(Change change, McpSpecification complete, String md5) {
+        change.sent().tools().ifPresent(text -> putPart(change, change.key().tools(), text, md5));
+        change.sent()
+                .resources()
+                .ifPresent(text -> putPart(change, change.key().resources(), text, md5));
+        if (complete.endpoints().isPresent() && change.sent().address().isPresent()) {
             ServiceName service = complete.endpoints().get().service();
-            done =
-                    done.thenCompose(
-                            _ -> endpoints.replace(caller, service, change.address().get()));
+            endpoints.replace(change.caller(), service, change.sent().address().get());
         }
-        return done.thenCompose(_ -> versions.change(caller, () -> enlist(change, complete, md5)));
+        versions.change(change.caller(), () -> enlist(change, complete, md5));
     }
 
-    private CompletionStage<Void> putPart(
-            Change change, ConfigKey key, Optional<String> text, String md5) {
-        if (text.isEmpty()) {
-            return CompletableFuture.completedStage(null);
-        }
-        return versions.change(
+    private void putPart(Change change, ConfigKey key, String text, String md5) {
+        versions.change(
                 change.caller(),
                 () -> {
                     Document before = versions.read(change.caller(), key);
                     requireOwn(change, md5);
-                    return List.of(store.putPart(before, change.sent().name(), text.get()));
+                    return List.of(
+                            store.putPart(before, change.sent().specification().name(), text));
                 });
     }
 
@@ -169,12 +155,10 @@ record McpVersionWriter(
      */
     static void requireName(Optional<McpServer> known, String name) {
         if (known.isPresent() && !known.get().name().equals(name)) {
-            throw new FaultException(
-                    new Fault.FailedPrecondition(
-                            Topic.MCP_SERVER,
-                            name,
-                            new Phrase("another server has the id {id}")
-                                    .with("id", known.get().id())));
+            throw FaultException.failedPrecondition(
+                    Topic.MCP_SERVER,
+                    name,
+                    new Phrase("another server has the id {id}").with("id", known.get().id()));
         }
     }
 
@@ -195,7 +179,7 @@ record McpVersionWriter(
      */
     private void requireOwn(Change change, String md5) {
         if (!isOwn(change, md5)) {
-            throw new FaultException(busy(change));
+            throw busy(change);
         }
     }
 
@@ -207,35 +191,27 @@ record McpVersionWriter(
      * Cleans up after the publication of a new version was refused. Removes the configurations that
      * were already written, so that the request can be retried.
      */
-    private CompletionStage<Void> undo(Change change, String md5, Throwable failure) {
-        boolean isRefused =
-                StageFailures.fault(failure)
-                        .filter(fault -> !(fault instanceof Fault.OutcomeUnknown))
-                        .isPresent();
-        return isRefused && !change.isListed() && isOwn(change, md5)
-                ? removeUnlisted(change)
-                        .handle((_, _) -> failure)
-                        .thenCompose(CompletableFuture::failedStage)
-                : CompletableFuture.failedStage(failure);
-    }
-
-    private CompletionStage<Void> removeUnlisted(Change change) {
+    private void undo(Change change) {
         Caller caller = change.caller();
-        List<VersionKey> keys = List.of(change.key());
-        Map<VersionKey, ServiceName> services = ownServices(caller, keys);
-        return versions.writeSingly(caller, store.removals(caller, change.key()))
-                .thenCompose(_ -> removeServices(caller, services));
+        Map<VersionKey, ServiceName> services = ownServices(caller, List.of(change.key()));
+        List<ConfigEdit> removals = store.removals(caller, change.key());
+        try {
+            versions.writeSingly(caller, removals);
+            removeServices(caller, services);
+        } catch (FaultException _) {
+            // The caller gets the reason why the publication was refused.
+        }
     }
 
     /**
      * Removes versions of a server, together with their default endpoint services. A version that
      * is published concurrently is kept.
      */
-    CompletionStage<Void> remove(Caller caller, List<VersionKey> keys) {
+    void remove(Caller caller, List<VersionKey> keys) {
         keys.forEach(key -> requireWrite(caller, key));
         Map<VersionKey, ServiceName> services = ownServices(caller, keys);
-        return versions.change(caller, () -> removals(caller, keys))
-                .thenCompose(_ -> removeServices(caller, services));
+        versions.change(caller, () -> removals(caller, keys));
+        removeServices(caller, services);
     }
 
     private List<ConfigEdit> removals(Caller caller, List<VersionKey> keys) {
@@ -276,18 +252,13 @@ record McpVersionWriter(
      * Removes the endpoint services of removed versions. A service is kept if its version has been
      * published again.
      */
-    private CompletionStage<Void> removeServices(
-            Caller caller, Map<VersionKey, ServiceName> services) {
-        CompletionStage<Void> done = CompletableFuture.completedStage(null);
-        for (Map.Entry<VersionKey, ServiceName> own : services.entrySet()) {
-            done =
-                    done.thenCompose(
-                            _ ->
-                                    store.specification(caller, own.getKey()).isEmpty()
-                                            ? endpoints.remove(caller, own.getValue())
-                                            : CompletableFuture.completedStage(null));
-        }
-        return done;
+    private void removeServices(Caller caller, Map<VersionKey, ServiceName> services) {
+        services.forEach(
+                (key, service) -> {
+                    if (store.specification(caller, key).isEmpty()) {
+                        endpoints.remove(caller, service);
+                    }
+                });
     }
 
     private void requireWrite(Caller caller, VersionKey key) {
@@ -299,13 +270,13 @@ record McpVersionWriter(
                 .ifPresent(id -> access.requireWrite(caller, key.resources(id)));
     }
 
-    private static Fault busy(Change change) {
-        return new Fault.FailedPrecondition(
+    private static FaultException busy(Change change) {
+        return FaultException.failedPrecondition(
                 Topic.MCP_SERVER,
-                change.sent().name(),
+                change.sent().specification().name(),
                 new Phrase(
                                 "another request is publishing version {number}; if that request"
                                         + " was interrupted, try again in ten seconds")
-                        .with("number", change.sent().number()));
+                        .with("number", change.sent().specification().number()));
     }
 }

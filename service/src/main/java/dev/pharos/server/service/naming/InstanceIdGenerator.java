@@ -54,8 +54,8 @@ final class InstanceIdGenerator {
 
     private Optional<String> findExisting(ServiceName service, Instance instance) {
         return stateMachine
-                .find(service)
-                .flatMap(view -> view.value().find(instance.address()))
+                .view(service)
+                .flatMap(view -> view.find(instance.address()))
                 .filter(InstanceIdGenerator::wantsSnowflakeId)
                 .map(Instance::id)
                 .filter(id -> !id.startsWith(instance.ip()));

@@ -22,7 +22,6 @@ import dev.pharos.core.naming.PersistentCommand.Unpersist;
 import dev.pharos.core.naming.PublishedService;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.service.NamespaceReads;
-import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.EncodedValue;
@@ -48,16 +47,12 @@ import org.slf4j.LoggerFactory;
  * sizes in each request, and turns the request into a command with the current time. No other class
  * does this for instances.
  *
- * <p>Errors fail the returned stage with a {@code FaultException}. The class is thread-safe and
- * never blocks.
+ * <p>An invalid request throws a {@code FaultException}, and a later error fails the returned stage
+ * with that exception. The class is thread-safe and never blocks.
  */
 public final class InstanceService {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceService.class);
     private static final Duration DISCONNECT_RETRY_DELAY = Duration.ofMillis(200);
-
-    /** Instances that one client registers for a service. */
-    private record RegistrationRequest(
-            ClientId client, List<Instance> instances, boolean sendsHeartbeats) {}
 
     private final NodeRuntime runtime;
     private final NamingValidator validator;
@@ -87,7 +82,7 @@ public final class InstanceService {
             return persist(caller, service, instance);
         }
         ClientId client = ClientId.address(instance.ip(), instance.port(), true);
-        return register(caller, service, new RegistrationRequest(client, List.of(instance), true));
+        return register(caller, service, client, List.of(instance), true);
     }
 
     /**
@@ -98,23 +93,18 @@ public final class InstanceService {
     public CompletionStage<Void> registerPersistent(
             Caller caller, ServiceName service, Instance instance) {
         writer.requireWrite(caller, service);
-        boolean isAllowed =
-                stateMachine
-                        .find(service)
-                        .map(view -> view.value().instances())
-                        .filter(known -> known.stream().allMatch(Instance::ephemeral))
-                        .filter(known -> !known.stream().allMatch(CopyMark::isCopy))
-                        .isEmpty();
-        return isAllowed
-                ? persist(caller, service, instance)
-                : OutcomeStages.refused(
-                        new Fault.FailedPrecondition(
-                                Topic.SERVICE,
-                                service.grouped(),
-                                new Phrase(
-                                        "this service has only ephemeral instances, so you cannot"
-                                                + " add a persistent instance; register an"
-                                                + " ephemeral instance instead")));
+        List<Instance> known = stateMachine.instances(service);
+        if (known.stream().allMatch(Instance::ephemeral)
+                && !known.stream().allMatch(CopyMark::isCopy)) {
+            throw FaultException.failedPrecondition(
+                    Topic.SERVICE,
+                    service.grouped(),
+                    new Phrase(
+                            "this service has only ephemeral instances, so you cannot add a"
+                                    + " persistent instance; register an ephemeral instance"
+                                    + " instead"));
+        }
+        return persist(caller, service, instance);
     }
 
     /**
@@ -125,7 +115,7 @@ public final class InstanceService {
     public CompletionStage<Void> register(
             Caller caller, ServiceName service, ClientId connection, List<Instance> instances) {
         writer.requireWrite(caller, service);
-        return register(caller, service, new RegistrationRequest(connection, instances, false));
+        return register(caller, service, connection, instances, false);
     }
 
     /**
@@ -183,17 +173,15 @@ public final class InstanceService {
     public CompletionStage<Void> override(
             Caller caller, ServiceName service, Instance instance, boolean setsEnabled) {
         writer.requireWrite(caller, service);
-        return stateMachine.findConclusively(service).isEmpty()
-                ? OutcomeStages.refused(new Fault.NotFound(Topic.SERVICE, service.grouped()))
-                : overrideAddress(caller, service, instance, setsEnabled);
+        if (stateMachine.findConclusively(service).isEmpty()) {
+            throw FaultException.notFound(Topic.SERVICE, service.grouped());
+        }
+        return overrideAddress(caller, service, instance, setsEnabled);
     }
 
     private CompletionStage<Void> overrideAddress(
             Caller caller, ServiceName service, Instance instance, boolean setsEnabled) {
-        Optional<Fault> fault = validator.service(service).or(() -> check(caller, instance));
-        if (fault.isPresent()) {
-            return OutcomeStages.refused(fault.get());
-        }
+        requireValid(caller, service, List.of(instance));
         return writer.append(
                 caller,
                 new AdjustOverride(
@@ -231,7 +219,7 @@ public final class InstanceService {
     }
 
     private Optional<Instance> findCurrent(ServiceName service, Instance instance) {
-        return stateMachine.find(service).flatMap(view -> view.value().find(instance.address()));
+        return stateMachine.view(service).flatMap(view -> view.find(instance.address()));
     }
 
     /**
@@ -241,21 +229,18 @@ public final class InstanceService {
     public CompletionStage<Void> adjust(Caller caller, AdjustOverride command) {
         writer.requireWrite(caller, command.service());
         Instance.Address target = command.target();
-        Optional<Instance> known =
+        Instance known =
                 stateMachine
                         .findConclusively(command.service())
-                        .flatMap(view -> view.value().find(target));
-        if (known.isEmpty()) {
-            return OutcomeStages.refused(
-                    new Fault.NotFound(Topic.INSTANCE, target.ip() + ":" + target.port()));
-        }
-        Optional<Fault> fault =
-                validator.addedMetadata(
-                        known.get().withWeight(command.weight().orElse(known.get().weight())),
-                        command.metadata().orElseGet(TreeMap::new));
-        return fault.isPresent()
-                ? OutcomeStages.refused(fault.get())
-                : writer.append(caller, command);
+                        .flatMap(view -> view.value().find(target))
+                        .orElseThrow(
+                                () ->
+                                        FaultException.notFound(
+                                                Topic.INSTANCE, target.ip() + ":" + target.port()));
+        Instance weighted = known.withWeight(command.weight().orElse(known.weight()));
+        FaultException.throwIfPresent(
+                validator.addedMetadata(weighted, command.metadata().orElseGet(TreeMap::new)));
+        return writer.append(caller, command);
     }
 
     /** Removes everything that an operator has set for an address. */
@@ -413,7 +398,7 @@ public final class InstanceService {
         writer.requireWrite(caller, service);
         Optional<Instance> known =
                 stateMachine
-                        .find(service)
+                        .view(service)
                         .flatMap(view -> findRenewed(view, heartbeat))
                         .filter(one -> !isCopyOfSender(one, heartbeat));
         // This node has just resumed after a pause, so the heartbeat may be old. Answer it, but do
@@ -438,10 +423,8 @@ public final class InstanceService {
      * searches all clusters by IP address and port. Some clients send no cluster name in their
      * heartbeats.
      */
-    private static Optional<Instance> findRenewed(
-            EncodedValue<ServiceView> view, HeartbeatRequest heartbeat) {
+    private static Optional<Instance> findRenewed(ServiceView service, HeartbeatRequest heartbeat) {
         Instance.Address at = heartbeat.address();
-        ServiceView service = view.value();
         return service.find(at).or(() -> service.instances().findEphemeral(at.ip(), at.port()));
     }
 
@@ -547,29 +530,28 @@ public final class InstanceService {
     }
 
     private CompletionStage<Void> register(
-            Caller caller, ServiceName service, RegistrationRequest request) {
-        Optional<Fault> fault = validator.service(service);
-        for (Instance instance : request.instances()) {
-            fault = fault.or(() -> check(caller, instance));
-        }
-        if (fault.isPresent()) {
-            return OutcomeStages.refused(fault.get());
-        }
-        List<Instance> instances = ids.withIds(service, request.instances());
+            Caller caller,
+            ServiceName service,
+            ClientId client,
+            List<Instance> sent,
+            boolean sendsHeartbeats) {
+        requireValid(caller, service, sent);
+        List<Instance> instances = ids.withIds(service, sent);
         long now = runtime.steadyMillis();
         return writer.append(
-                caller,
-                new Register(service, request.client(), instances, request.sendsHeartbeats(), now));
+                caller, new Register(service, client, instances, sendsHeartbeats, now));
     }
 
-    private Optional<Fault> check(Caller caller, Instance instance) {
-        return caller.isSdk() ? validator.instanceOfSdk(instance) : validator.instance(instance);
+    private void requireValid(Caller caller, ServiceName service, List<Instance> instances) {
+        FaultException.throwIfPresent(validator.service(service));
+        for (Instance one : instances) {
+            FaultException.throwIfPresent(
+                    caller.isSdk() ? validator.instanceOfSdk(one) : validator.instance(one));
+        }
     }
 
     private CompletionStage<Void> persist(Caller caller, ServiceName service, Instance instance) {
-        Optional<Fault> fault = validator.service(service).or(() -> check(caller, instance));
-        return fault.isPresent()
-                ? OutcomeStages.refused(fault.get())
-                : writer.append(caller, new Persist(service, ids.withIds(service, instance)));
+        requireValid(caller, service, List.of(instance));
+        return writer.append(caller, new Persist(service, ids.withIds(service, instance)));
     }
 }

@@ -45,7 +45,6 @@ public final class NamingWriter {
     private static final int RECONNECT_PERCENT = 110;
 
     private final EphemeralCommandLog ephemeral;
-    private final CommandLog durable;
     private final MemoryGauge gauge;
     private final MemoryBudget budget;
     private final CommandWriter commands;
@@ -53,7 +52,6 @@ public final class NamingWriter {
     private final ClientMemoryShares shares;
     private final PendingRequests requests;
     private volatile BiConsumer<Caller, ServiceName> guard = (_, _) -> {};
-    private final DecisionLog decisions = new DecisionLog("naming");
 
     /**
      * The memory limits for naming.
@@ -95,9 +93,9 @@ public final class NamingWriter {
             Limits limits,
             MemoryMonitor memory,
             AccessControl access) {
-        this.commands = new CommandWriter(durable, access, decisions);
+        this.commands = new CommandWriter(durable, access, new DecisionLog("naming"));
         this.ephemeral = ephemeral;
-        this.durable = durable;
+
         this.requests = stateMachine.requests();
         this.gauge =
                 memory.addGauge(
@@ -114,6 +112,10 @@ public final class NamingWriter {
 
     AccessControl access() {
         return commands.access();
+    }
+
+    DecisionLog decisions() {
+        return commands.decisions();
     }
 
     /**
@@ -144,7 +146,7 @@ public final class NamingWriter {
                                                 && !register.instances().isEmpty()
                                         ? register(caller, register)
                                         : append(command));
-        return decisions.logOutcome(caller, command::line, done);
+        return decisions().logOutcome(caller, command::line, done);
     }
 
     /**
@@ -183,13 +185,15 @@ public final class NamingWriter {
         return budget.admit(
                 command.bytes(),
                 () -> replaced.of(command),
-                () -> OutcomeStages.of(durable.append(command)));
+                () -> OutcomeStages.of(commands.log().append(command)));
     }
 
     private CompletionStage<Void> persist(Caller caller, Persist persist) {
         Addition addition = new Addition(persist.bytes(), () -> replaced.of(persist), caller.ip());
         return appendForHost(
-                addition, persist.instance().ip(), () -> OutcomeStages.of(durable.append(persist)));
+                addition,
+                persist.instance().ip(),
+                () -> OutcomeStages.of(commands.log().append(persist)));
     }
 
     private CompletionStage<Void> register(Caller caller, Register register) {

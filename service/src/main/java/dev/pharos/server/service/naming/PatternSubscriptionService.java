@@ -97,10 +97,7 @@ public final class PatternSubscriptionService<N> {
                                         .map(EncodedValue::value)
                                         .filter(view -> !view.instances().isEmpty())
                                         .map(ServiceView::name),
-                        name ->
-                                services.find(name)
-                                        .filter(view -> !view.value().instances().isEmpty())
-                                        .isPresent(),
+                        name -> !services.instances(name).isEmpty(),
                         Resource::of),
                 limits);
     }
@@ -123,7 +120,7 @@ public final class PatternSubscriptionService<N> {
                                 configs.configs(namespace).stream()
                                         .flatMap(view -> view.value().formal().stream())
                                         .map(Configuration::key),
-                        key -> configs.find(key).flatMap(view -> view.value().formal()).isPresent(),
+                        key -> configs.formal(key).isPresent(),
                         Resource::of),
                 limits);
     }

@@ -14,7 +14,6 @@ import dev.pharos.core.naming.PersistentCommand.Persist;
 import dev.pharos.core.naming.PersistentCommand.UpdateCluster;
 import dev.pharos.core.naming.PersistentCommand.UpdateService;
 import dev.pharos.core.naming.ServiceView;
-import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.state.NamingStateMachine;
 import java.util.HashSet;
 import java.util.List;
@@ -52,7 +51,7 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
      * instances are removed.
      */
     boolean isReconnect(Register register) {
-        Optional<ServiceView> view = view(register.service());
+        Optional<ServiceView> view = stateMachine.view(register.service());
         if (view.isEmpty() || register.instances().isEmpty()) {
             return false;
         }
@@ -80,12 +79,14 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
             case MergeMetadata merge ->
                     ofOverride(bytes, merge.service(), merge.targets(), merge.metadata());
             case UpdateService update ->
-                    view(update.service())
+                    stateMachine
+                            .view(update.service())
                             .map(ServiceView::definitionOrDefault)
                             .map(before -> bytes - update.definition().bytes() + before.bytes())
                             .orElse(0L);
             case UpdateCluster update ->
-                    view(update.service())
+                    stateMachine
+                            .view(update.service())
                             .map(view -> cluster(view, update.cluster().name()))
                             .map(before -> bytes - update.cluster().bytes() + before.bytes())
                             .orElse(0L);
@@ -112,7 +113,8 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
      * @param bytes the size of the whole command
      */
     private long ofInstance(ServiceName service, Instance instance, long bytes) {
-        return view(service)
+        return stateMachine
+                .view(service)
                 .flatMap(view -> view.find(instance.address()))
                 .filter(known -> known.ephemeral() == instance.ephemeral())
                 .map(known -> bytes - instance.bytes() + known.bytes())
@@ -124,7 +126,7 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
             ServiceName service,
             List<Instance.Address> targets,
             NavigableMap<String, String> metadata) {
-        Optional<ServiceView> view = view(service);
+        Optional<ServiceView> view = stateMachine.view(service);
         long added = 0;
         for (Instance.Address target : targets) {
             Optional<Instance> known = view.flatMap(all -> all.find(target));
@@ -142,9 +144,5 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
         Map<String, String> news = new TreeMap<>(metadata);
         news.entrySet().removeIf(entry -> entry.getValue().equals(known.get(entry.getKey())));
         return news;
-    }
-
-    private Optional<ServiceView> view(ServiceName service) {
-        return stateMachine.find(service).map(EncodedValue::value);
     }
 }

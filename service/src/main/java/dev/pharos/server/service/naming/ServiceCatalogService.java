@@ -1,6 +1,5 @@
 package dev.pharos.server.service.naming;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -22,8 +21,6 @@ import dev.pharos.core.naming.PersistentCommand.UpdateService;
 import dev.pharos.core.naming.ServiceDefinition;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.service.DecisionLog;
-import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.state.NamingStateMachine;
@@ -39,55 +36,41 @@ import java.util.concurrent.CompletionStage;
  * Lets operators create, update, remove and list services, and override the properties of their
  * instances.
  *
- * <p>Asynchronous methods report an error by failing their stage with a {@code FaultException}.
- * Synchronous methods throw that exception. Reads fail until this node has caught up with the
- * cluster. The class is thread-safe and never blocks.
+ * <p>An invalid request throws a {@code FaultException}, and a later error fails the returned stage
+ * with that exception. Reads fail until this node has caught up with the cluster. The class is
+ * thread-safe and never blocks.
  */
-public final class ServiceCatalogService {
+public record ServiceCatalogService(
+        NamingValidator validator, NamingWriter writer, NamingStateMachine stateMachine) {
     /** The numbers of registered services and instances. */
     public record Counts(int services, int instances) {}
-
-    private final NamingValidator validator;
-    private final NamingWriter writer;
-    private final NamingStateMachine stateMachine;
-    private final DecisionLog decisions = new DecisionLog("naming");
-
-    public ServiceCatalogService(
-            NamingValidator validator, NamingWriter writer, NamingStateMachine stateMachine) {
-        this.validator = validator;
-        this.writer = writer;
-        this.stateMachine = stateMachine;
-    }
 
     public CompletionStage<Void> create(
             Caller caller, ServiceName service, ServiceDefinition definition) {
         writer.requireWrite(caller, service);
         if (stateMachine.find(service).isPresent()) {
-            return refused(service, new Phrase("it exists already"));
+            throw FaultException.failedPrecondition(
+                    Topic.SERVICE, service.grouped(), new Phrase("it exists already"));
         }
-        Optional<Fault> fault = validator.createdService(service);
-        return fault.isPresent()
-                ? OutcomeStages.refused(fault.get())
-                : writer.append(caller, new CreateService(service, definition));
+        FaultException.throwIfPresent(validator.createdService(service));
+        return writer.append(caller, new CreateService(service, definition));
     }
 
     public CompletionStage<Void> update(
             Caller caller, ServiceName service, ServiceDefinition definition) {
         writer.requireWrite(caller, service);
-        return appendIfExists(caller, service, new UpdateService(service, definition));
+        return appendIfExists(caller, new UpdateService(service, definition));
     }
 
     public CompletionStage<Void> remove(Caller caller, ServiceName service) {
         writer.requireWrite(caller, service);
-        boolean used =
-                stateMachine
-                        .find(service)
-                        .map(view -> !view.value().instances().isEmpty())
-                        .orElse(false);
-        if (used) {
-            return refused(service, new Phrase("it has instances; deregister them first"));
+        if (!stateMachine.instances(service).isEmpty()) {
+            throw FaultException.failedPrecondition(
+                    Topic.SERVICE,
+                    service.grouped(),
+                    new Phrase("it has instances; deregister them first"));
         }
-        return appendIfExists(caller, service, new RemoveService(service));
+        return appendIfExists(caller, new RemoveService(service));
     }
 
     /**
@@ -98,14 +81,9 @@ public final class ServiceCatalogService {
     public CompletionStage<Void> updateCluster(
             Caller caller, ServiceName service, InstanceCluster cluster) {
         writer.requireWrite(caller, service);
-        Optional<Fault> fault = validator.cluster(cluster.name());
-        if (fault.isPresent()) {
-            return OutcomeStages.refused(fault.get());
-        }
-        boolean hadHealthCheck =
-                hasHealthCheck(stateMachine.find(service).map(EncodedValue::value), cluster.name());
-        CompletionStage<Void> updated =
-                appendIfExists(caller, service, new UpdateCluster(service, cluster));
+        FaultException.throwIfPresent(validator.cluster(cluster.name()));
+        boolean hadHealthCheck = hasHealthCheck(stateMachine.view(service), cluster.name());
+        CompletionStage<Void> updated = appendIfExists(caller, new UpdateCluster(service, cluster));
         return hasHealthCheck(cluster) || !hadHealthCheck
                 ? updated
                 : updated.thenCompose(_ -> markAllHealthy(caller, service, cluster.name()));
@@ -114,12 +92,7 @@ public final class ServiceCatalogService {
     private CompletionStage<Void> markAllHealthy(
             Caller caller, ServiceName service, String cluster) {
         CompletionStage<Void> done = CompletableFuture.completedStage(null);
-        List<Instance> known =
-                stateMachine
-                        .find(service)
-                        .<List<Instance>>map(view -> view.value().instances())
-                        .orElse(List.of());
-        for (Instance instance : known) {
+        for (Instance instance : stateMachine.instances(service)) {
             if (instance.cluster().equals(cluster)
                     && !instance.ephemeral()
                     && !instance.healthy()) {
@@ -148,19 +121,18 @@ public final class ServiceCatalogService {
             List<Instance.Address> targets,
             NavigableMap<String, String> metadata) {
         writer.requireWrite(caller, service);
-        Optional<Fault> fault =
-                stateMachine
-                        .find(service)
-                        .flatMap(view -> checkMetadata(view.value(), targets, metadata));
-        return fault.isPresent()
-                ? OutcomeStages.refused(fault.get())
-                : appendIfExists(caller, service, new MergeMetadata(service, targets, metadata));
+        for (Instance one : stateMachine.instances(service)) {
+            if (targets.contains(one.address())) {
+                FaultException.throwIfPresent(validator.addedMetadata(one, metadata));
+            }
+        }
+        return appendIfExists(caller, new MergeMetadata(service, targets, metadata));
     }
 
     public CompletionStage<Void> dropMetadata(
             Caller caller, ServiceName service, List<Instance.Address> targets, List<String> keys) {
         writer.requireWrite(caller, service);
-        return appendIfExists(caller, service, new DropMetadata(service, targets, keys));
+        return appendIfExists(caller, new DropMetadata(service, targets, keys));
     }
 
     /**
@@ -177,8 +149,9 @@ public final class ServiceCatalogService {
         Optional<ServiceView> view =
                 stateMachine.findConclusively(service).map(EncodedValue::value);
         if (hasHealthCheck(view, target.cluster())) {
-            return refused(
-                    service,
+            throw FaultException.failedPrecondition(
+                    Topic.SERVICE,
+                    service.grouped(),
                     new Phrase(
                                     "the health of an instance cannot be set manually, because the"
                                             + " cluster {cluster} has health checks; turn off the"
@@ -189,12 +162,18 @@ public final class ServiceCatalogService {
         if (instance.filter(one -> !one.ephemeral()).isPresent()) {
             return writer.append(caller, new MarkHealth(service, target, isHealthy));
         }
-        decisions.logIgnored(
-                caller,
-                "mark-health service=" + service + " instance=" + target.ip() + ":" + target.port(),
-                instance.isPresent()
-                        ? "the health of this instance is determined by its heartbeats"
-                        : "the instance is not registered");
+        writer.decisions()
+                .logIgnored(
+                        caller,
+                        "mark-health service="
+                                + service
+                                + " instance="
+                                + target.ip()
+                                + ":"
+                                + target.port(),
+                        instance.isPresent()
+                                ? "the health of this instance is determined by its heartbeats"
+                                : "the instance is not registered");
         return CompletableFuture.completedStage(null);
     }
 
@@ -217,7 +196,6 @@ public final class ServiceCatalogService {
         writer.requireWrite(caller, service);
         return appendIfExists(
                 caller,
-                service,
                 new PersistentCommand.OverrideInstances(
                         service, List.of(target), InstanceOverride.NONE));
     }
@@ -300,32 +278,13 @@ public final class ServiceCatalogService {
                         .count();
     }
 
-    /** Returns an error if the added metadata would make a target instance invalid. */
-    private Optional<Fault> checkMetadata(
-            ServiceView view, List<Instance.Address> targets, Map<String, String> added) {
-        return view.instances().stream()
-                .filter(one -> targets.contains(one.address()))
-                .map(one -> validator.addedMetadata(one, added))
-                .flatMap(Optional::stream)
-                .findFirst();
-    }
-
     private CompletionStage<Void> appendIfExists(
-            Caller caller, ServiceName service, PersistentCommand.OfService command) {
-        return stateMachine.findConclusively(service).isPresent()
-                ? append(caller, command)
-                : OutcomeStages.refused(new Fault.NotFound(Topic.SERVICE, service.grouped()));
-    }
-
-    private CompletionStage<Void> append(Caller caller, PersistentCommand.OfService command) {
-        Optional<Fault> fault = validator.service(command.service());
-        return fault.isPresent()
-                ? OutcomeStages.refused(fault.get())
-                : writer.append(caller, command);
-    }
-
-    private static CompletionStage<Void> refused(ServiceName service, Phrase reason) {
-        return OutcomeStages.refused(
-                new Fault.FailedPrecondition(Topic.SERVICE, service.grouped(), reason));
+            Caller caller, PersistentCommand.OfService command) {
+        ServiceName service = command.service();
+        if (stateMachine.findConclusively(service).isEmpty()) {
+            throw FaultException.notFound(Topic.SERVICE, service.grouped());
+        }
+        FaultException.throwIfPresent(validator.service(service));
+        return writer.append(caller, command);
     }
 }

@@ -93,18 +93,14 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
             }
         }
         long bytes = changes.values().stream().mapToLong(ConfigChange::bytes).sum();
-        if (changes.size() > CHANGES_MAX) {
-            throw FaultException.tooLarge(
-                    new Phrase("changed configurations"), changes.size(), CHANGES_MAX);
-        }
-        if (bytes > BYTES_MAX) {
-            throw FaultException.tooLarge(
-                    new Phrase(
-                            "total size of the changed configurations in bytes (old plus new"
-                                    + " versions)"),
-                    bytes,
-                    BYTES_MAX);
-        }
+        FaultException.requireAtMost(
+                new Phrase("changed configurations"), changes.size(), CHANGES_MAX);
+        FaultException.requireAtMost(
+                new Phrase(
+                        "total size of the changed configurations in bytes (old plus new"
+                                + " versions)"),
+                bytes,
+                BYTES_MAX);
         return List.copyOf(changes.values());
     }
 
@@ -146,7 +142,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
     }
 
     private Optional<Version> current(Caller caller, ConfigKey key) {
-        return configs.find(caller, key).flatMap(view -> view.value().formal()).map(Version::of);
+        return configs.findFormal(caller, key).map(Version::of);
     }
 
     private Optional<Version> after(

@@ -162,14 +162,10 @@ public record ProtectionService(
                     new Phrase("one of {list}").with("list", String.join(", ", Protection.COLORS)));
         }
         List<String> roles = protection.exemptRoles();
-        if (roles.size() > ROLES_MAX) {
-            throw FaultException.tooLarge("exemptRoles", roles.size(), ROLES_MAX);
-        }
+        FaultException.requireAtMost("exemptRoles", roles.size(), ROLES_MAX);
         for (String role : roles) {
-            if (role.length() > ROLE_MAX) {
-                throw FaultException.tooLarge(
-                        new Phrase("length of a role name"), role.length(), ROLE_MAX);
-            }
+            FaultException.requireAtMost(
+                    new Phrase("length of a role name"), role.length(), ROLE_MAX);
         }
     }
 

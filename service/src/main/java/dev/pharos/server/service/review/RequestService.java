@@ -443,8 +443,6 @@ public record RequestService(
     }
 
     private static void requireShort(String field, String text) {
-        if (text.length() > TEXT_MAX) {
-            throw FaultException.tooLarge(field, text.length(), TEXT_MAX);
-        }
+        FaultException.requireAtMost(field, text.length(), TEXT_MAX);
     }
 }

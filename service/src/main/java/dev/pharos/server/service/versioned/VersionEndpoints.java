@@ -1,6 +1,7 @@
 package dev.pharos.server.service.versioned;
 
 import dev.pharos.core.model.ClientId;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;
@@ -19,8 +20,8 @@ import java.util.concurrent.CompletionStage;
 /**
  * Stores the addresses of an MCP server or agent version as the instances of a service.
  *
- * <p>Errors fail the returned stage with a {@code FaultException}. The class is thread-safe and
- * never blocks.
+ * <p>Errors are reported as a {@code FaultException}. The class is thread-safe. Only {@link
+ * #replace} and {@link #remove} block.
  */
 public record VersionEndpoints(InstanceService instances, ServiceCatalogService catalog) {
     public static final String MCP_GROUP = "mcp-endpoints";
@@ -59,8 +60,7 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
      * Registers an address as a persistent instance, and removes the service's earlier persistent
      * instances. This is used when a version is published with a fixed address.
      */
-    public CompletionStage<Void> replace(
-            Caller caller, ServiceName service, Instance.Address address) {
+    public void replace(Caller caller, ServiceName service, Instance.Address address) {
         String ip = address.ip();
         int port = address.port();
         String cluster = address.cluster();
@@ -72,10 +72,13 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
                         new TreeMap<>(Map.of(UNCHECKED.name(), UNCHECKED)));
         List<Instance> former =
                 given(service).stream().filter(one -> !one.address().equals(address)).toList();
-        return catalog.create(caller, service, definition)
-                .exceptionallyCompose(_ -> catalog.updateCluster(caller, service, UNCHECKED))
-                .thenCompose(_ -> instances.register(caller, service, instance))
-                .thenCompose(_ -> deregister(caller, service, former));
+        try {
+            StageFailures.await(catalog.create(caller, service, definition));
+        } catch (FaultException _) {
+            StageFailures.await(catalog.updateCluster(caller, service, UNCHECKED));
+        }
+        StageFailures.await(instances.register(caller, service, instance));
+        deregister(caller, service, former);
     }
 
     /**
@@ -106,14 +109,13 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
     }
 
     /** Removes the endpoint service of a version, unless clients still have instances in it. */
-    public CompletionStage<Void> remove(Caller caller, ServiceName service) {
-        return deregister(caller, service, given(service))
-                .thenCompose(_ -> catalog.remove(caller, service))
-                .exceptionallyCompose(
-                        failure ->
-                                StageFailures.fault(failure).isPresent()
-                                        ? CompletableFuture.completedStage(null)
-                                        : CompletableFuture.failedStage(failure));
+    public void remove(Caller caller, ServiceName service) {
+        try {
+            deregister(caller, service, given(service));
+            StageFailures.await(catalog.remove(caller, service));
+        } catch (FaultException _) {
+            // The version is gone, even if its service has to stay.
+        }
     }
 
     private List<Instance> given(ServiceName service) {
@@ -122,16 +124,9 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
                 .toList();
     }
 
-    private CompletionStage<Void> deregister(
-            Caller caller, ServiceName service, List<Instance> removed) {
-        CompletionStage<Void> done = CompletableFuture.completedStage(null);
+    private void deregister(Caller caller, ServiceName service, List<Instance> removed) {
         for (Instance one : removed) {
-            done =
-                    done.thenCompose(
-                            _ ->
-                                    instances.deregister(
-                                            caller, service, one.ip(), one.port(), false));
+            StageFailures.await(instances.deregister(caller, service, one.ip(), one.port(), false));
         }
-        return done;
     }
 }

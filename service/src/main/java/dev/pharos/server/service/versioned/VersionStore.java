@@ -6,6 +6,7 @@ import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.config.ConfigSearch;
@@ -19,7 +20,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -32,8 +32,8 @@ import java.util.function.Supplier;
  * ConfigEditor}). To add a version, write its documents first and then the index. To remove a
  * version, write the index first. This way, the index never lists a missing version.
  *
- * <p>{@link ConfigService} checks the permissions and reports the errors. The class is thread-safe
- * and never blocks.
+ * <p>{@link ConfigService} checks the permissions and reports the errors. The class is thread-safe.
+ * Its writes block, so run them in {@link #afterCatchUp}.
  */
 public record VersionStore(NodeRuntime runtime, ConfigService configs) {
     /** The length of the database column for application names. */
@@ -82,7 +82,7 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs) {
     }
 
     public Document read(Caller caller, ConfigKey key) {
-        return new Document(key, configs.find(caller, key).flatMap(view -> view.value().formal()));
+        return new Document(key, configs.findFormal(caller, key));
     }
 
     /** Returns the readable configurations of a group, in the order of their creation. */
@@ -97,9 +97,17 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs) {
                 .toList();
     }
 
-    /** Completes when this node has applied all writes that were acknowledged before the call. */
-    public CompletionStage<Void> catchUp() {
-        return configs.catchUp();
+    /**
+     * Runs blocking work on a virtual thread, once this node has applied all writes that were
+     * acknowledged before the call. Never blocks.
+     */
+    public <T> CompletionStage<T> supplyAfterCatchUp(Supplier<T> work) {
+        return configs.catchUp().thenApplyAsync(_ -> work.get(), runtime.tasks());
+    }
+
+    /** Like {@link #supplyAfterCatchUp}, for work without a result. */
+    public CompletionStage<Void> afterCatchUp(Runnable work) {
+        return configs.catchUp().thenRunAsync(work, runtime.tasks());
     }
 
     /**
@@ -107,41 +115,36 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs) {
      * are not retried. Removals are written without their compare-and-set conditions, because older
      * releases cannot check them.
      */
-    public CompletionStage<Void> writeSingly(Caller caller, List<ConfigEdit> edits) {
-        CompletionStage<Void> done = CompletableFuture.completedStage(null);
+    public void writeSingly(Caller caller, List<ConfigEdit> edits) {
         for (ConfigEdit edit : edits) {
             ConfigEdit single =
                     edit instanceof ConfigEdit.Remove
                             ? new ConfigEdit.Remove(edit.key(), Optional.empty())
                             : edit;
-            done =
-                    done.thenCompose(
-                            _ ->
-                                    configs.editor()
-                                            .write(caller, single, ConfigEditor.Options.GENERATED));
+            write(caller, List.of(single));
         }
-        return done;
     }
 
     /**
      * Writes the edits that {@code plan} returns. After a conflict with a concurrent write, it
      * calls {@code plan} again and retries.
      */
-    public CompletionStage<Void> change(Caller caller, Supplier<List<ConfigEdit>> plan) {
-        return change(caller, plan, ATTEMPTS_MAX);
+    public void change(Caller caller, Supplier<List<ConfigEdit>> plan) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                write(caller, plan.get());
+                return;
+            } catch (FaultException e) {
+                if (attempt == ATTEMPTS_MAX || !(e.fault() instanceof Fault.Conflict)) {
+                    throw e;
+                }
+            }
+            StageFailures.await(configs.catchUp());
+        }
     }
 
-    private CompletionStage<Void> change(
-            Caller caller, Supplier<List<ConfigEdit>> plan, int attempts) {
-        return configs.editor()
-                .write(caller, plan.get(), ConfigEditor.Options.GENERATED)
-                .exceptionallyCompose(
-                        failure ->
-                                attempts > 1 && StageFailures.is(Fault.Conflict.class, failure)
-                                        ? catchUp()
-                                                .thenCompose(
-                                                        _ -> change(caller, plan, attempts - 1))
-                                        : CompletableFuture.failedStage(failure));
+    private void write(Caller caller, List<ConfigEdit> edits) {
+        StageFailures.await(configs.editor().write(caller, edits, ConfigEditor.Options.GENERATED));
     }
 
     /**

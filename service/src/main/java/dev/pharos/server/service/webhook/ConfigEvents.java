@@ -141,7 +141,7 @@ public final class ConfigEvents {
     private Optional<WebhookEvent> removed(String topic) {
         String[] parts = topic.split(SEPARATOR, -1);
         ConfigKey key = new ConfigKey(Namespace.ofId(parts[0]), parts[1], parts[2]);
-        if (configs.find(key).flatMap(view -> view.value().gray(parts[3])).isPresent()
+        if (configs.view(key).flatMap(view -> view.gray(parts[3])).isPresent()
                 || hasGrayRows(key)) {
             return Optional.empty();
         }

@@ -1,7 +1,6 @@
 package dev.pharos.server.service.webhook;
 
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.core.webhook.WebhookEvent;
 import dev.pharos.server.spi.client.EncodedValue;
@@ -10,7 +9,6 @@ import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.state.NamingStateMachine;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -95,7 +93,8 @@ public final class ServiceEvents {
         }
         downSince.replaceAll(
                 (name, since) ->
-                        instances(name).stream().anyMatch(one -> one.healthy() && one.enabled())
+                        naming.instances(name).stream()
+                                        .anyMatch(one -> one.healthy() && one.enabled())
                                 ? USABLE
                                 : Math.min(since, now));
         if (isInGrace(nodes, now)) {
@@ -107,7 +106,10 @@ public final class ServiceEvents {
         long forgotten = now - delays.outage().plus(REMEMBERED).toMillis();
         downSince
                 .entrySet()
-                .removeIf(one -> one.getValue() < forgotten && instances(one.getKey()).isEmpty());
+                .removeIf(
+                        one ->
+                                one.getValue() < forgotten
+                                        && naming.instances(one.getKey()).isEmpty());
     }
 
     private Map<String, Supplier<Optional<WebhookEvent>>> outages(Set<String> announced, long now) {
@@ -132,15 +134,9 @@ public final class ServiceEvents {
                                                 && node.since().compareTo(delays.failover()) < 0);
     }
 
-    private List<Instance> instances(ServiceName name) {
-        return naming.find(name)
-                .<List<Instance>>map(view -> view.value().instances())
-                .orElse(List.of());
-    }
-
     private WebhookEvent event(ServiceName name, long agoMillis) {
         long atMillis = log.runtime().millis() - agoMillis;
-        String count = Integer.toString(instances(name).size());
+        String count = Integer.toString(naming.instances(name).size());
         return new WebhookEvent(
                 Conditions.id(name, atMillis),
                 WebhookEvent.Type.SERVICE_DOWN,

@@ -140,10 +140,7 @@ public record WebhookService(
             throw FaultException.invalid(
                     "events", "", new Phrase("one or more of config, request, service, finding"));
         }
-        if (webhook.namespaces().size() > NAMESPACES_MAX) {
-            throw FaultException.tooLarge(
-                    "namespaces", webhook.namespaces().size(), NAMESPACES_MAX);
-        }
+        FaultException.requireAtMost("namespaces", webhook.namespaces().size(), NAMESPACES_MAX);
         for (Namespace one : webhook.namespaces()) {
             Optional<Phrase> expected = one.expected(NAMESPACE_LENGTH_MAX);
             if (expected.isPresent()) {
@@ -168,9 +165,7 @@ public record WebhookService(
      * Validates the URL. The error messages never quote the URL, because it may contain a token.
      */
     private void checkUrl(Webhook webhook) {
-        if (webhook.url().length() > URL_MAX) {
-            throw FaultException.tooLarge("url", webhook.url().length(), URL_MAX);
-        }
+        FaultException.requireAtMost("url", webhook.url().length(), URL_MAX);
         Optional<WebhookUrl> url = WebhookUrl.parse(webhook.url());
         if (url.isEmpty()) {
             throw FaultException.invalid(
@@ -188,9 +183,7 @@ public record WebhookService(
     }
 
     private static void checkSecret(Webhook webhook) {
-        if (webhook.secret().length() > SECRET_MAX) {
-            throw FaultException.tooLarge("secret", webhook.secret().length(), SECRET_MAX);
-        }
+        FaultException.requireAtMost("secret", webhook.secret().length(), SECRET_MAX);
         if (!webhook.secret().isEmpty()
                 && (webhook.format() == Format.WECOM || webhook.format() == Format.SLACK)) {
             throw FaultException.invalid(

@@ -116,14 +116,8 @@ public record ApprovedChanges(ConfigEditor editor) {
             if (content.isPresent()) {
                 requireRoom(change, rule);
                 edits.add(
-                        new ConfigEdit.Replace(
-                                change.key(),
-                                content.get().text(),
-                                content.get().type(),
-                                content.get().encryptedKey(),
-                                ConfigMetadata.NONE,
-                                Optional.of(rule),
-                                Optional.empty()));
+                        ConfigEdit.Replace.gray(
+                                change.key(), content.get(), rule, Optional.empty()));
             }
         }
         if (edits.stream().noneMatch(ConfigEdit.Replace.class::isInstance)) {
@@ -190,7 +184,10 @@ public record ApprovedChanges(ConfigEditor editor) {
     }
 
     private Optional<GrayRelease> byAddress(ConfigChange change) {
-        return editor.rules().view(change.key()).flatMap(view -> view.gray(AddressRule.NAME));
+        return editor.rules()
+                .stateMachine()
+                .view(change.key())
+                .flatMap(view -> view.gray(AddressRule.NAME));
     }
 
     private static Optional<ConfigContent> newContent(ConfigChange change) {

@@ -57,6 +57,22 @@ public sealed interface ConfigEdit {
                     expected);
         }
 
+        /** Returns an edit that starts or replaces a gray release. */
+        public static Replace gray(
+                ConfigKey key,
+                ConfigContent content,
+                GrayRelease.Rule rule,
+                Optional<Expected> expected) {
+            return new Replace(
+                    key,
+                    content.text(),
+                    content.type(),
+                    content.encryptedKey(),
+                    ConfigMetadata.NONE,
+                    Optional.of(rule),
+                    expected);
+        }
+
         /** Returns an unconditional edit that publishes a plain text. */
         public static Replace of(ConfigKey key, String text) {
             return new Replace(

@@ -30,11 +30,9 @@ import dev.pharos.server.service.memory.MemoryGauge;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -107,12 +105,7 @@ public final class ConfigLog {
      * Returns {@code refused}.
      */
     FaultException logRefused(Caller caller, ConfigKey key, FaultException refused) {
-        var _ =
-                commands.decisions()
-                        .logRefusal(
-                                caller,
-                                () -> "change config=" + key,
-                                CompletableFuture.failedStage(refused));
+        commands.decisions().logFailure(caller, () -> "change config=" + key, refused);
         return refused;
     }
 
@@ -157,8 +150,7 @@ public final class ConfigLog {
         return switch (command) {
             case Publish publish ->
                     stateMachine
-                            .find(publish.key())
-                            .map(EncodedValue::value)
+                            .view(publish.key())
                             .map(view -> replacedBytes(publish, view))
                             .orElse(0L);
             case ChangeSet set -> set.steps().stream().mapToLong(this::replacedBytes).sum();

@@ -4,7 +4,6 @@ import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.ConfigValidator;
-import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.model.CommaList;
@@ -19,7 +18,6 @@ import dev.pharos.server.service.config.edit.ConfigEdit.Remove;
 import dev.pharos.server.service.config.edit.ConfigEdit.Replace;
 import dev.pharos.server.service.config.edit.ConfigEdit.Resolved;
 import dev.pharos.server.service.config.edit.ConfigEdit.StopGray;
-import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.store.Decryption;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.Optional;
@@ -86,7 +84,8 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
                     case GrayRelease.AddressRule(String ips) -> checkAddresses(ips);
                     case GrayRelease.TagRule(String tag) -> validator.tag(tag);
                 };
-        return ofRule.or(() -> view(key).flatMap(view -> validator.grayLimit(view, rule)));
+        return ofRule.or(
+                () -> stateMachine.view(key).flatMap(view -> validator.grayLimit(view, rule)));
     }
 
     /**
@@ -147,7 +146,8 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
      */
     private String dataKey(ConfigKey key, String text, Optional<ConfigContent> base) {
         return Stream.concat(
-                        base.stream(), view(key).stream().flatMap(view -> view.contents().stream()))
+                        base.stream(),
+                        stateMachine.view(key).stream().flatMap(view -> view.contents().stream()))
                 .filter(content -> content.text().equals(text))
                 .findFirst()
                 .map(ConfigContent::encryptedKey)
@@ -169,7 +169,7 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
             case Remove remove when !remove.keepsGrays() ->
                     Stream.concat(
                             Stream.of(new Remove(remove.key(), remove.expected(), true)),
-                            view(remove.key()).stream()
+                            stateMachine.view(remove.key()).stream()
                                     .flatMap(view -> view.grays().stream())
                                     .map(gray -> new StopGray(remove.key(), gray.rule().name())));
             case Resolved other -> Stream.of(other);
@@ -258,11 +258,7 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
                 : text;
     }
 
-    Optional<ConfigView> view(ConfigKey key) {
-        return stateMachine.find(key).map(EncodedValue::value);
-    }
-
     private Optional<Version> formal(ConfigKey key) {
-        return view(key).flatMap(ConfigView::formal).map(Version::of);
+        return stateMachine.formal(key).map(Version::of);
     }
 }

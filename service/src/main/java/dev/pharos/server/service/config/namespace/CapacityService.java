@@ -4,17 +4,15 @@ import dev.pharos.core.config.Capacity;
 import dev.pharos.core.config.ConfigCommand.LimitCapacity;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.config.ConfigView;
-import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.Collection;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -59,10 +57,8 @@ public record CapacityService(
     public CompletionStage<Void> limit(
             Caller caller, Capacity.Scope scope, Capacity.Update update) {
         log.access().requireAdmin(caller, new Phrase("capacities"));
-        Optional<Fault> fault = validator.capacity(scope);
-        return fault.isPresent()
-                ? OutcomeStages.refused(fault.get())
-                : log.append(caller, new LimitCapacity(scope, update, runtime.millis()));
+        FaultException.throwIfPresent(validator.capacity(scope));
+        return log.append(caller, new LimitCapacity(scope, update, runtime.millis()));
     }
 
     private static long count(Collection<EncodedValue<ConfigView>> views, String group) {

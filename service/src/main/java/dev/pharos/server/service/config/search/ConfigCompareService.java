@@ -1,7 +1,6 @@
 package dev.pharos.server.service.config.search;
 
 import dev.pharos.core.access.Action;
-import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -61,7 +60,12 @@ public record ConfigCompareService(
                 .sorted()
                 .distinct()
                 .filter(key -> isReadable(caller, key) && isReadable(caller, in(target, key)))
-                .map(key -> ConfigPair.of(key, formal(key), formal(in(target, key))))
+                .map(
+                        key ->
+                                ConfigPair.of(
+                                        key,
+                                        stateMachine.formal(key),
+                                        stateMachine.formal(in(target, key))))
                 .filter(pair -> pair.source().isPresent() || pair.target().isPresent())
                 .toList();
     }
@@ -72,9 +76,5 @@ public record ConfigCompareService(
 
     private boolean isReadable(Caller caller, ConfigKey key) {
         return access.permits(caller, Action.READ, Resource.of(key));
-    }
-
-    private Optional<Configuration> formal(ConfigKey key) {
-        return stateMachine.find(key).flatMap(view -> view.value().formal());
     }
 }

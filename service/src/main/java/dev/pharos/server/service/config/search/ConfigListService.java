@@ -89,7 +89,7 @@ public record ConfigListService(
      * must come from a search result.
      */
     public int grayCount(ConfigKey key) {
-        return stateMachine.find(key).map(view -> view.value().grays().size()).orElse(0);
+        return stateMachine.view(key).map(view -> view.grays().size()).orElse(0);
     }
 
     private static Predicate<ConfigKey> keys(Filter filter) {
@@ -118,7 +118,7 @@ public record ConfigListService(
      * nothing if the configuration is not deleted.
      */
     private Stream<HistoryRow> removal(ConfigKey key) {
-        return stateMachine.find(key).flatMap(view -> view.value().formal()).isPresent()
+        return stateMachine.formal(key).isPresent()
                 ? Stream.empty()
                 : stateMachine.history(key).stream().filter(row -> row.gray().isEmpty()).limit(1);
     }

@@ -84,9 +84,7 @@ public record TextSearchService(
     }
 
     private static String checked(String text) {
-        if (text.length() > TEXT_MAX) {
-            throw FaultException.tooLarge("text", text.length(), TEXT_MAX);
-        }
+        FaultException.requireAtMost("text", text.length(), TEXT_MAX);
         if (text.isEmpty() || text.contains("\n") || text.contains("\r")) {
             throw FaultException.invalid("text", text, new Phrase("one line of text"));
         }

@@ -12,7 +12,6 @@ import dev.pharos.server.service.link.configs.ConfigPlan.Step;
 import dev.pharos.server.service.link.side.Backoff;
 import dev.pharos.server.service.link.side.ConfigSide;
 import dev.pharos.server.service.link.side.ConfigSide.Version;
-import dev.pharos.server.service.link.side.LinkLog;
 import dev.pharos.server.service.link.side.LinkSession;
 import dev.pharos.server.service.link.side.Pace;
 import dev.pharos.server.service.link.side.Parallel;
@@ -92,7 +91,6 @@ public final class ConfigSync {
     }
 
     private final ThisSide here;
-    private final LinkLog log;
     private final Function<Boolean, Set<Namespace>> withCopies;
     private final Pace pace;
     private final Map<Attempt, Refused> refused = new ConcurrentHashMap<>();
@@ -108,9 +106,9 @@ public final class ConfigSync {
      * @param withCopies returns the namespaces that have copies of instances: in this cluster for
      *     true, and on the other side for false
      */
-    public ConfigSync(ThisSide here, LinkLog log, Function<Boolean, Set<Namespace>> withCopies) {
+    public ConfigSync(ThisSide here, Function<Boolean, Set<Namespace>> withCopies) {
         this.here = here;
-        this.log = log;
+
         this.withCopies = withCopies;
         this.pace = new Pace(here.runtime(), WRITES_PER_SECOND);
     }
@@ -230,9 +228,10 @@ public final class ConfigSync {
             throws RefusedException {
         long revision = basis;
         for (var part : records.stream().gather(Gatherers.windowFixed(RECORDED_MAX)).toList()) {
-            log.append(
-                    new LinkCommand.RecordSynced(
-                            link.name(), link.connection().addresses(), revision++, part));
+            here.log()
+                    .append(
+                            new LinkCommand.RecordSynced(
+                                    link.name(), link.connection().addresses(), revision++, part));
         }
         return revision;
     }

@@ -1,8 +1,6 @@
 package dev.pharos.server.service.link.configs;
 
 import dev.pharos.core.config.ConfigCommand;
-import dev.pharos.core.config.ConfigContent;
-import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.NamespaceDefinition;
@@ -64,8 +62,7 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
         ThisSide.await(here.configs()::catchUp);
         try {
             return here.configState()
-                    .find(key)
-                    .flatMap(view -> view.value().formal())
+                    .formal(key)
                     .map(one -> new Version(one.content().requireReadable(), one.metadata()));
         } catch (FaultException e) {
             throw new RefusedException(e.fault().phrase());
@@ -82,16 +79,7 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
 
     @Override
     public void startGray(ConfigKey key, Gray gray) throws RefusedException {
-        ConfigContent content = gray.content();
-        write(
-                new ConfigEdit.Replace(
-                        key,
-                        content.text(),
-                        content.type(),
-                        content.encryptedKey(),
-                        ConfigMetadata.NONE,
-                        Optional.of(gray.rule()),
-                        Optional.empty()));
+        write(ConfigEdit.Replace.gray(key, gray.content(), gray.rule(), Optional.empty()));
     }
 
     @Override
@@ -109,12 +97,7 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
 
     /** Returns whether the link has seen the current content and gray release on the other side. */
     public boolean isKnownThere(LinkView.Entry entry, ConfigKey key) {
-        String md5 =
-                here.configState()
-                        .find(key)
-                        .flatMap(view -> view.value().formal())
-                        .map(one -> one.content().md5())
-                        .orElse("");
+        String md5 = here.configState().formal(key).map(one -> one.content().md5()).orElse("");
         String grayMd5 = GrayItems.md5(GrayItems.byAddress(grays(key)));
         return isRecorded(entry, key, md5) && isRecorded(entry, GrayItems.itemOf(key), grayMd5);
     }

@@ -43,9 +43,8 @@ public final class LinkSession {
     }
 
     /** Connects for a few requests, without pushes. Blocks. */
-    public static OtherSide connect(OtherSide.Connector connector, ThisSide here, Link link)
-            throws IOException {
-        return open(connector, here, link, 0, (_, _) -> {}).other;
+    public static OtherSide connect(ThisSide here, Link link) throws IOException {
+        return open(here, link, 0, (_, _) -> {}).other;
     }
 
     /**
@@ -54,11 +53,7 @@ public final class LinkSession {
      * @param first the index of the address to try first
      */
     public static LinkSession open(
-            OtherSide.Connector connector,
-            ThisSide here,
-            Link link,
-            int first,
-            BiConsumer<ServiceName, OtherSide.Pushed> onPush)
+            ThisSide here, Link link, int first, BiConsumer<ServiceName, OtherSide.Pushed> onPush)
             throws IOException {
         Link.Connection connection = link.connection();
         if (!connection.user().isEmpty() && connection.password().isEmpty()) {
@@ -75,7 +70,7 @@ public final class LinkSession {
         boolean isLoginRefused = false;
         for (String address : addresses) {
             try {
-                return open(connector, here, link, address, onPush);
+                return open(here, link, address, onPush);
             } catch (IOException e) {
                 reasons.add(
                         AT_ADDRESS.with("address", address).with("reason", Phrase.messageOf(e)));
@@ -88,7 +83,6 @@ public final class LinkSession {
     }
 
     private static LinkSession open(
-            OtherSide.Connector connector,
             ThisSide here,
             Link link,
             String address,
@@ -96,24 +90,27 @@ public final class LinkSession {
             throws IOException {
         AtomicReference<@Nullable Phrase> failure = new AtomicReference<>();
         OtherSide other =
-                connector.open(
-                        link,
-                        address,
-                        new OtherSide.Listener() {
-                            @Override
-                            public void pushed(ServiceName service, OtherSide.Pushed list) {
-                                if (failure.get() == null) {
-                                    onPush.accept(service, list);
-                                }
-                            }
+                here.connector()
+                        .open(
+                                link,
+                                address,
+                                new OtherSide.Listener() {
+                                    @Override
+                                    public void pushed(ServiceName service, OtherSide.Pushed list) {
+                                        if (failure.get() == null) {
+                                            onPush.accept(service, list);
+                                        }
+                                    }
 
-                            @Override
-                            public void failed(Phrase reason) {
-                                failure.compareAndSet(
-                                        null,
-                                        AT_ADDRESS.with("address", address).with("reason", reason));
-                            }
-                        });
+                                    @Override
+                                    public void failed(Phrase reason) {
+                                        failure.compareAndSet(
+                                                null,
+                                                AT_ADDRESS
+                                                        .with("address", address)
+                                                        .with("reason", reason));
+                                    }
+                                });
         if (other.pharosId().equals(Optional.of(here.id().get()))) {
             other.close();
             throw new RefusedException(

@@ -31,6 +31,8 @@ import java.util.stream.Stream;
  */
 public record ThisSide(
         NodeRuntime runtime,
+        OtherSide.Connector connector,
+        LinkLog log,
         Supplier<String> id,
         NamingStateMachine naming,
         InstanceService instances,
@@ -47,9 +49,7 @@ public record ThisSide(
     public record Logins(boolean isRequired, boolean usesDirectory) {}
 
     public ServiceView viewOf(ServiceName service) {
-        return naming.find(service)
-                .map(EncodedValue::value)
-                .orElseGet(() -> ServiceView.empty(service));
+        return naming.view(service).orElseGet(() -> ServiceView.empty(service));
     }
 
     public List<Instance> instancesOf(ServiceName service) {
