@@ -1,14 +1,19 @@
 package dev.pharos.server.service.memory;
 
+import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
- * Measures how many bytes one kind of data uses, such as configurations or instances. It warns the
- * operator while the memory is nearly full, so that the operator can act before changes are
- * refused.
+ * Measures and limits how many bytes one kind of data uses, such as configurations or instances. It
+ * warns the operator while the memory is nearly full, so that the operator can act before changes
+ * are refused.
  *
  * <p>The class is thread-safe and never blocks.
  */
@@ -27,6 +32,10 @@ public final class MemoryGauge {
     private final Kind kind;
     private final LongSupplier used;
     private final LongSupplier limit;
+
+    /** The bytes of the changes that are still in progress. They count towards the limit. */
+    private final AtomicLong inProgress = new AtomicLong();
+
     private volatile boolean nearlyFull;
 
     /**
@@ -65,6 +74,48 @@ public final class MemoryGauge {
     /** Returns whether usage exceeds this percentage of the limit. */
     public boolean isAbove(int percent) {
         return used() > limit() / 100 * percent;
+    }
+
+    /**
+     * Starts {@code work} if there is enough memory for it, or if it needs no additional memory. If
+     * there is not, the returned stage fails with {@code Unavailable}.
+     *
+     * @param replaced returns how many of the {@code added} bytes only replace existing data. It is
+     *     called only when the memory is nearly full.
+     */
+    public <T> CompletionStage<T> admit(
+            long added, LongSupplier replaced, Supplier<CompletionStage<T>> work) {
+        if (added == 0) {
+            return work.get();
+        }
+        long needed = used() + inProgress.getAndAdd(added) + added;
+        if (needed > limit()) {
+            long growth = added - replaced.getAsLong();
+            if (growth > 0 && needed - added + growth > limit()) {
+                inProgress.addAndGet(-added);
+                check();
+                return OutcomeStages.refused(refusal(growth));
+            }
+        }
+        return work.get()
+                .whenComplete(
+                        (_, _) -> {
+                            inProgress.addAndGet(-added);
+                            check();
+                        });
+    }
+
+    private Fault refusal(long more) {
+        return new Fault.Unavailable(
+                new Phrase(
+                                "{description}: no memory for {more} more, because {used} of the"
+                                        + " allowed {limit} are in use ({key})")
+                        .with("description", kind.description())
+                        .with("more", format(more))
+                        .with("used", format(used() + inProgress.get()))
+                        .with("limit", format(limit()))
+                        .with("key", kind.key()),
+                new Phrase("remove unused data, or give the node a larger heap"));
     }
 
     /** Warns the operator while the memory is nearly full, and withdraws the warning afterwards. */

@@ -14,7 +14,6 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.OutcomeStages;
-import dev.pharos.server.service.memory.MemoryBudget;
 import dev.pharos.server.service.memory.MemoryGauge;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.spi.Caller;
@@ -46,7 +45,6 @@ public final class NamingWriter {
 
     private final EphemeralCommandLog ephemeral;
     private final MemoryGauge gauge;
-    private final MemoryBudget budget;
     private final CommandWriter commands;
     private final ReplacedMemory replaced;
     private final ClientMemoryShares shares;
@@ -103,7 +101,7 @@ public final class NamingWriter {
                                 "registry", new Phrase("services and instances"), limits.key()),
                         stateMachine::bytes,
                         () -> Math.min(limits.bytes(), memory.clusterLimits().naming()));
-        this.budget = new MemoryBudget(gauge);
+
         this.replaced = new ReplacedMemory(stateMachine);
         this.shares =
                 new ClientMemoryShares(gauge, stateMachine, memory.findings(), limits.share());
@@ -182,7 +180,7 @@ public final class NamingWriter {
      * the command.
      */
     CompletionStage<Void> append(PersistentCommand command) {
-        return budget.admit(
+        return gauge.admit(
                 command.bytes(),
                 () -> replaced.of(command),
                 () -> OutcomeStages.of(commands.log().append(command)));
@@ -220,7 +218,7 @@ public final class NamingWriter {
             }
             shares.register(host, addition.bytes());
         }
-        return budget.admit(addition.bytes(), addition.replaced(), work);
+        return gauge.admit(addition.bytes(), addition.replaced(), work);
     }
 
     private CompletionStage<Void> appendForConnection(Addition addition, Register register) {
@@ -233,7 +231,7 @@ public final class NamingWriter {
                 return OutcomeStages.refused(refusal.get());
             }
         }
-        return budget.admit(
+        return gauge.admit(
                 addition.bytes(),
                 addition.replaced(),
                 () -> {

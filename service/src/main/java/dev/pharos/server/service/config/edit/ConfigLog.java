@@ -25,7 +25,6 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.OutcomeStages;
-import dev.pharos.server.service.memory.MemoryBudget;
 import dev.pharos.server.service.memory.MemoryGauge;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.spi.Caller;
@@ -57,7 +56,7 @@ public final class ConfigLog {
     private final ConfigStateMachine stateMachine;
     private final Limits limits;
     private final MemoryMonitor memory;
-    private final MemoryBudget budget;
+    private final MemoryGauge gauge;
     private final CommandWriter commands;
     private final WriteGuard guard;
     private final AtomicBoolean trimming = new AtomicBoolean();
@@ -89,7 +88,7 @@ public final class ConfigLog {
         this.memory = memory;
         var kind = new MemoryGauge.Kind("config", new Phrase("configurations"), limits.key());
         LongSupplier limit = () -> Math.min(limits.configs(), memory.clusterLimits().configs());
-        this.budget = new MemoryBudget(memory.addGauge(kind, stateMachine::bytes, limit));
+        this.gauge = memory.addGauge(kind, stateMachine::bytes, limit);
     }
 
     public AccessControl access() {
@@ -122,7 +121,7 @@ public final class ConfigLog {
      * fails if the replicated log or the state machine refuses the command.
      */
     public CompletionStage<Void> append(ConfigCommand command) {
-        return budget.admit(
+        return gauge.admit(
                 command.bytes(),
                 () -> replacedBytes(command),
                 () -> OutcomeStages.of(log.append(command)).whenComplete((_, _) -> trim()));
