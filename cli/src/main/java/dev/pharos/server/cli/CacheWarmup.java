@@ -1,8 +1,8 @@
 package dev.pharos.server.cli;
 
 import dev.pharos.server.api.grpc.WarmupConnection;
+import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.NodeClient;
-import dev.pharos.server.cli.config.ConfigCli;
 import dev.pharos.server.service.link.side.Parallel;
 import java.io.IOException;
 import java.util.List;
@@ -137,8 +137,8 @@ final class CacheWarmup {
         NodeClient node = node(port);
         Map<String, String> config =
                 Map.of("dataId", name, "group", GROUP, "content", TEXT + round);
-        count(node.post(ConfigCli.CONFIGS, config).isSuccess());
-        count(node.find(ConfigCli.CONFIGS, Map.of("dataId", name, "group", GROUP)).isSuccess());
+        count(node.post(StoredConfigs.CONFIGS, config).isSuccess());
+        count(node.find(StoredConfigs.CONFIGS, Map.of("dataId", name, "group", GROUP)).isSuccess());
         boolean isEphemeral = round % CONNECTION_ROUNDS != 0;
         Map<String, String> instance =
                 Map.of(

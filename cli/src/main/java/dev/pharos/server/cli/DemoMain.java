@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.process.TerminalLanguage;
+import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.NodeClient;
-import dev.pharos.server.cli.config.ConfigCli;
 import dev.pharos.server.cli.options.NodeCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -80,7 +80,7 @@ final class DemoMain {
                         type,
                         "content",
                         content);
-        send(ConfigCli.CONFIGS, form);
+        send(StoredConfigs.CONFIGS, form);
     }
 
     /**

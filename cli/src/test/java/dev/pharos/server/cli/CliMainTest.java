@@ -7,8 +7,8 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.bootstrap.node.LocalNode;
 import dev.pharos.server.bootstrap.node.NodeAssembly;
+import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.NodeClient;
-import dev.pharos.server.cli.config.ConfigCli;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.diagnosis.FindingRegistry;
@@ -118,7 +118,7 @@ final class CliMainTest {
     void putKeepsTheDescription() throws IOException {
         NodeClient.forAddress(server)
                 .send(
-                        ConfigCli.CONFIGS,
+                        StoredConfigs.CONFIGS,
                         Map.of(),
                         Map.of(
                                 "dataId",

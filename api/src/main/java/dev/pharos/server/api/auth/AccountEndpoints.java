@@ -87,7 +87,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                         .takes(USERNAME, PASSWORD)
                         .async(this::createUser),
                 post(ADMIN, "Creates a user with the password hash of another server")
-                        .at("/v3/admin/ops/user/import", "/v3/console/ops/user/import")
+                        .atOps("/user/import")
                         .takes(USERNAME, HASH, OVERWRITE)
                         .answers(AccountService.Imported.class, this::importUser),
                 put(

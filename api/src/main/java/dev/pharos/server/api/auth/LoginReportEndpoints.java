@@ -13,20 +13,18 @@ import java.util.List;
  * endpoints.
  */
 public record LoginReportEndpoints(LoginReportService reports) implements Endpoints {
-    private static final String CONSOLE = "/v3/console/ops/login-report";
-    private static final String SCRIPTS = "/v3/admin/ops/login-report";
 
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
                 get(ADMIN, "Lists the clients that would be refused if logins were required")
-                        .at(CONSOLE, SCRIPTS)
+                        .atOps("/login-report")
                         .answers(Combined.class, r -> reports.read(r.caller(), false)),
                 delete(
                                 ADMIN,
                                 "Clears the login report, and returns the entries of open"
                                         + " connections")
-                        .at(CONSOLE, SCRIPTS)
+                        .atOps("/login-report")
                         .answers(Combined.class, r -> reports.read(r.caller(), true)));
     }
 }

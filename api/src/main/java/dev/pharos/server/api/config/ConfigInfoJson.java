@@ -19,7 +19,7 @@ final class ConfigInfoJson {
     }
 
     private static void summary(JsonWriter json, Configuration config, String namespace) {
-        summary(json, config.id(), namespace, config.key(), config.content().md5());
+        identity(json, config.id(), namespace, config.key(), config.content().md5());
         json.text("type", config.content().type())
                 .text("appName", config.metadata().app().orElse(""))
                 .number("createTime", config.created().atMillis())
@@ -28,7 +28,7 @@ final class ConfigInfoJson {
 
     /** Writes a configuration as an item in the list of all configurations of a namespace. */
     static void listed(JsonWriter json, Configuration config) {
-        summary(json, 0, config.key(), null);
+        identity(json, 0, config.key().namespace().id(), config.key(), null);
         json.text("type", config.content().type())
                 .text("appName", config.metadata().app().orElse(""))
                 .number("createTime", 0)
@@ -50,7 +50,7 @@ final class ConfigInfoJson {
 
     /** Writes a gray release with its content and its rule. */
     static void gray(JsonWriter json, ConfigKey key, GrayRelease gray) {
-        summary(json, gray.id(), key, gray.content().md5());
+        identity(json, gray.id(), key.namespace().id(), key, gray.content().md5());
         json.text("type", gray.content().type())
                 .text("appName", gray.app())
                 .number("createTime", gray.created().atMillis())
@@ -86,7 +86,7 @@ final class ConfigInfoJson {
      */
     private static void historyRow(
             JsonWriter json, HistoryRow row, @Nullable String md5, ConfigMetadata metadata) {
-        summary(json, row.number(), row.key(), md5);
+        identity(json, row.number(), row.key().namespace().id(), row.key(), md5);
         json.nullMember("type")
                 .text("appName", metadata.app().orElse(""))
                 .number("createTime", row.published().atMillis())
@@ -97,11 +97,7 @@ final class ConfigInfoJson {
                 .text("publishType", row.gray().isPresent() ? "gray" : "formal");
     }
 
-    private static void summary(JsonWriter json, long id, ConfigKey key, @Nullable String md5) {
-        summary(json, id, key.namespace().id(), key, md5);
-    }
-
-    private static void summary(
+    private static void identity(
             JsonWriter json, long id, String namespace, ConfigKey key, @Nullable String md5) {
         json.text("id", Long.toString(id))
                 .text("namespaceId", namespace)

@@ -56,7 +56,7 @@ public record CompareEndpoint(ConfigCompareService comparisons) implements Endpo
     public List<Endpoint> endpoints() {
         return List.of(
                 get(USER, "Compares the configurations of two namespaces")
-                        .at("/v3/admin/ops/config/compare", "/v3/console/ops/config/compare")
+                        .atOps("/config/compare")
                         .takes(SELECTION, STATES, PAGE)
                         .answers(Comparison.class, this::compare));
     }

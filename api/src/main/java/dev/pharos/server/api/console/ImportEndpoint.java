@@ -51,9 +51,7 @@ public final class ImportEndpoint implements Endpoints {
                         .returns(Form.EVENTS, ImportEvent.class)
                         .immediate(this::start),
                 post(USER, "Previews the import of a zip file, without changing anything")
-                        .at(
-                                "/v3/admin/ops/config/import/preview",
-                                "/v3/console/ops/config/import/preview")
+                        .atOps("/config/import/preview")
                         .takes(TARGET, ARCHIVE)
                         .returns(Form.ONE, ImportPreview.class)
                         .blocking(this::preview));

@@ -44,7 +44,7 @@ public record LockEndpoint(LockService locks) implements Endpoints {
     public List<Endpoint> endpoints() {
         return List.of(
                 get(ADMIN, "Lists the locks that are held or awaited")
-                        .at("/v3/admin/ops/lock/list", "/v3/console/ops/lock/list")
+                        .atOps("/lock/list")
                         .takes(SEARCH, PAGE)
                         .answersPage(HeldLock.class, this::list));
     }

@@ -24,11 +24,12 @@ import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.finding.Diagnosis;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Serves the state of the whole cluster to the web console. Nacos has no such endpoints. */
@@ -107,24 +108,21 @@ public record OverviewEndpoints(
      * the current time. So the samples are matched from the end of each list.
      */
     static List<PushSample> sum(List<PushReport> reports) {
-        List<PushSample> newestFirst = new ArrayList<>();
-        int longest = reports.stream().mapToInt(one -> one.samples().size()).max().orElse(0);
-        for (int age = 1; age <= longest; age++) {
-            long at = 0;
-            double perSecond = 0;
-            long missing = 0;
-            for (PushReport report : reports) {
-                List<PushSample> samples = report.samples();
-                if (age <= samples.size()) {
-                    PushSample sample = samples.get(samples.size() - age);
-                    at = Math.max(at, sample.atMillis());
-                    perSecond += sample.perSecond();
-                    missing += sample.missing();
-                }
+        SortedMap<Integer, PushSample> byAge = new TreeMap<>();
+        for (PushReport report : reports) {
+            int age = report.samples().size();
+            for (PushSample sample : report.samples()) {
+                byAge.merge(--age, sample, OverviewEndpoints::plus);
             }
-            newestFirst.add(new PushSample(at, perSecond, missing));
         }
-        return newestFirst.reversed();
+        return List.copyOf(byAge.values()).reversed();
+    }
+
+    private static PushSample plus(PushSample one, PushSample other) {
+        return new PushSample(
+                Math.max(one.atMillis(), other.atMillis()),
+                one.perSecond() + other.perSecond(),
+                one.missing() + other.missing());
     }
 
     private ClusterStatus cluster(Request request) {

@@ -41,7 +41,7 @@ public record TextSearchEndpoint(TextSearchService searches) implements Endpoint
                                 USER,
                                 "Searches the configurations of all namespaces for a text or a"
                                         + " property key")
-                        .at("/v3/admin/ops/config/search", "/v3/console/ops/config/search")
+                        .atOps("/config/search")
                         .takes(TEXT, NAMESPACE, PAGE)
                         .answers(TextSearch.class, this::search));
     }

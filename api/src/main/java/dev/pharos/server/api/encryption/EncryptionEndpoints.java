@@ -24,8 +24,6 @@ import java.util.List;
 public record EncryptionEndpoints(
         EncryptionService encryption, boolean hasDatabase, Runnable linkCheck)
         implements Endpoints {
-    private static final String PATH = "/v3/admin/ops/encryption";
-    private static final String CONSOLE_PATH = "/v3/console/ops/encryption";
     private static final Param<Boolean> LOCAL =
             text("local")
                     .about(
@@ -68,20 +66,20 @@ public record EncryptionEndpoints(
                                 ADMIN,
                                 "Shows whether the configurations named cipher-* are encrypted, and"
                                         + " the progress of encrypting or decrypting them")
-                        .at(PATH, CONSOLE_PATH)
+                        .atOps("/encryption")
                         .takes(LOCAL)
                         .answers(Encryption.class, this::status),
                 put(
                                 ADMIN,
                                 "Starts encrypting the configurations named cipher-* with the"
                                         + " newest key")
-                        .at(PATH, CONSOLE_PATH)
+                        .atOps("/encryption")
                         .answers(Encryption.class, r -> answer(encryption.start(r.caller()))),
                 delete(
                                 ADMIN,
                                 "Turns encryption off, and starts decrypting the stored"
                                         + " configurations named cipher-*")
-                        .at(PATH, CONSOLE_PATH)
+                        .atOps("/encryption")
                         .takes(FORCE)
                         .answers(Encryption.class, this::stop));
     }

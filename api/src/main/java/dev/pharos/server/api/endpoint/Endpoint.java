@@ -67,6 +67,11 @@ public record Endpoint(
         public Builder at(String... paths) {
             return new Builder(this).add(method, access, paths);
         }
+
+        /** Sets the two paths of an endpoint that the console and scripts both call. */
+        public Builder atOps(String end) {
+            return at("/v3/console/ops" + end, "/v3/admin/ops" + end);
+        }
     }
 
     /**

@@ -173,8 +173,7 @@ public final class HttpServer implements AutoCloseable {
     private void accept(Channel channel, Optional<TlsPort> tls) {
         if (tls.isPresent()) {
             // Avoids ifPresent with a lambda, because the lambda would load the TLS classes even
-            // when
-            // TLS is off.
+            // when TLS is off.
             tls.get().accept(channel);
         }
         HttpConnection.open(parts, channel);

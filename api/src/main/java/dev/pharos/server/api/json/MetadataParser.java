@@ -6,7 +6,6 @@ import dev.pharos.core.model.Phrase;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -35,10 +34,6 @@ public final class MetadataParser {
     private static final Pattern VALUE = Pattern.compile("[^=]*+=*+");
 
     private MetadataParser() {}
-
-    public static NavigableMap<String, String> parse(Optional<String> text) {
-        return text.map(MetadataParser::parse).orElseGet(TreeMap::new);
-    }
 
     public static NavigableMap<String, String> parse(String text) {
         String map = text.strip();

@@ -29,8 +29,6 @@ import java.util.function.Supplier;
  * @param version returns the version of this release
  */
 public record LinkEndpoints(LinkService links, Supplier<String> version) implements Endpoints {
-    private static final String CONSOLE = "/v3/console/ops/link";
-    private static final String SCRIPTS = "/v3/admin/ops/link";
 
     private static final Param<String> NAME = text("name").required();
     private static final Param<Optional<String>> SELECTED =
@@ -63,35 +61,35 @@ public record LinkEndpoints(LinkService links, Supplier<String> version) impleme
     public List<Endpoint> endpoints() {
         return List.of(
                 get(ADMIN, "Lists the links to other servers, with their status")
-                        .at(CONSOLE, SCRIPTS)
+                        .atOps("/link")
                         .takes(SELECTED, CLIENTS)
                         .answersList(
                                 LinkReport.class,
                                 r -> links.reports(r.caller(), r.get(SELECTED), r.get(CLIENTS))),
                 post(ADMIN, "Shows what a new link would copy, and changes nothing")
-                        .at(CONSOLE + "/preview", SCRIPTS + "/preview")
+                        .atOps("/link/preview")
                         .takes(NAME, OPTIONS)
                         .answers(
                                 LinkPreview.class,
                                 r -> links.preview(r.caller(), r.get(NAME), r.get(OPTIONS))),
                 post(ADMIN, "Adds a link")
-                        .at(CONSOLE, SCRIPTS)
+                        .atOps("/link")
                         .takes(NAME, OPTIONS)
                         .confirms(r -> links.add(r.caller(), r.get(NAME), r.get(OPTIONS))),
                 put(ADMIN, "Changes only the given options of a link")
-                        .at(CONSOLE, SCRIPTS)
+                        .atOps("/link")
                         .takes(NAME, OPTIONS, FORCE)
                         .confirms(this::change),
                 delete(ADMIN, "Removes a link and its copies of instances")
-                        .at(CONSOLE, SCRIPTS)
+                        .atOps("/link")
                         .takes(NAME)
                         .answers(Removal.class, r -> links.remove(r.caller(), r.get(NAME))),
                 post(ADMIN, "Lets a link overwrite or remove configurations that it has kept")
-                        .at(CONSOLE + "/overwrite", SCRIPTS + "/overwrite")
+                        .atOps("/link/overwrite")
                         .takes(NAME, CONFIGS)
                         .answers(LinkOverwrite.class, this::overwrite),
                 get(ANYONE, "Tells the link of another cluster that this server is a Pharos")
-                        .at(SCRIPTS + "/identity")
+                        .at("/v3/admin/ops/link/identity")
                         .returns(Form.ONE, ClusterIdentity.class)
                         .immediate(_ -> identity()));
     }

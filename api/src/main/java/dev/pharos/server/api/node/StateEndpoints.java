@@ -5,6 +5,9 @@ import static dev.pharos.server.api.endpoint.Access.ANYONE;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
 
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Language;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -18,6 +21,7 @@ import dev.pharos.server.api.response.ResultsV1;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Serves the node's liveness, readiness and settings to probes and consoles.
@@ -28,6 +32,22 @@ import java.util.function.Supplier;
 public record StateEndpoints(
         Supplier<ServerState> stateV1, Supplier<ServerState> stateV3, NodeHealth health)
         implements Endpoints {
+    /** The notice that tells users of Nacos' own console where to find Pharos' web console. */
+    private static final String GUIDE =
+            "The web console is at this node's HTTP port and context path, usually"
+                    + " http://HOST:8848/nacos/";
+
+    private static final Pattern LANGUAGE_TAG =
+            Pattern.compile("[A-Za-z]{2,3}([-_][A-Za-z]{2,4})?");
+    private static final String CHINESE = "zh-CN";
+
+    /** The warning that consoles show above the login form if clients need no login. */
+    private static final Phrase OPEN =
+            new Phrase(
+                    "Clients need no login, so anyone who can reach this node can read and change"
+                            + " configurations. To require a login, set"
+                            + " nacos.core.auth.enabled=true.");
+
     private static final Param<Optional<String>> LANGUAGE =
             text("language")
                     .about("a language tag such as en-US")
@@ -75,7 +95,7 @@ public record StateEndpoints(
                         .immediate(this::announcement),
                 get(ANYONE, "Returns a notice with the address of the web console")
                         .at("/v1/console/server/guide", "/v3/console/server/guide")
-                        .immediate(request -> notice(request, ServerNotices.GUIDE)),
+                        .immediate(request -> notice(request, GUIDE)),
                 get(ADMIN, "Returns an empty response, because Pharos has no CMDB")
                         .at("/v1/cmdb/ops/label")
                         .takes(text("entry").optional(), text("label").optional())
@@ -114,8 +134,17 @@ public record StateEndpoints(
                 : HttpResponse.json(200, JsonWriter.object(state(request)::write));
     }
 
+    /**
+     * Returns the login warning in the requested language, or an empty text if clients need a
+     * login. The default language is Chinese, as in Nacos.
+     */
     private HttpResponse announcement(Request request) {
-        return notice(request, ServerNotices.announcement(request.get(LANGUAGE), state(request)));
+        String tag = request.get(LANGUAGE).orElse(CHINESE);
+        if (!LANGUAGE_TAG.matcher(tag).matches()) {
+            throw FaultException.invalid("language", tag, new Phrase("a language such as en-US"));
+        }
+        Language language = Language.of(tag.split("[-_]", -1)[0]);
+        return notice(request, state(request).login().isRequired() ? "" : language.text(OPEN));
     }
 
     private ServerState state(Request request) {

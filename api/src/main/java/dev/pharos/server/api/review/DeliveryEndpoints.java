@@ -3,7 +3,6 @@ package dev.pharos.server.api.review;
 import static dev.pharos.server.api.config.ConfigParams.KEY;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.review.ReviewParams.ID;
-import static dev.pharos.server.api.review.ReviewParams.paths;
 
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -24,7 +23,7 @@ public record DeliveryEndpoints(DeliveryService deliveries, RequestService reque
                                 USER,
                                 "Counts the listeners that have the current content of a"
                                         + " configuration, and lists the outdated listeners")
-                        .at(paths("/config/delivery"))
+                        .atOps("/config/delivery")
                         .takes(KEY)
                         .answers(
                                 Delivery.class,
@@ -34,7 +33,7 @@ public record DeliveryEndpoints(DeliveryService deliveries, RequestService reque
                                 "Shows how many listeners have the current content of each"
                                         + " configuration in a change request. Also lists the"
                                         + " listeners with outdated content")
-                        .at(paths("/request/delivery"))
+                        .atOps("/request/delivery")
                         .takes(ID)
                         .answers(Delivery.class, this::ofRequest));
     }

@@ -5,7 +5,6 @@ import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Field.exact;
 import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.review.ReviewParams.RULE;
-import static dev.pharos.server.api.review.ReviewParams.paths;
 
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.server.api.endpoint.Endpoint;
@@ -58,7 +57,7 @@ public record GrayEndpoints(GrayService grays) implements Endpoints {
                                 USER,
                                 "Starts a gray release, or extends it to more clients. The clients"
                                         + " are selected by IP address or by percentage")
-                        .at(paths("/config/gray"))
+                        .atOps("/config/gray")
                         .takes(KEY, RULE, CONTENT)
                         .confirms(
                                 r ->
@@ -71,11 +70,11 @@ public record GrayEndpoints(GrayService grays) implements Endpoints {
                                 USER,
                                 "Publishes the content of a gray release to all clients, and ends"
                                         + " the gray release")
-                        .at(paths("/config/gray/promote"))
+                        .atOps("/config/gray/promote")
                         .takes(KEY, NAME, MD5, FORCE)
                         .confirms(this::promote),
                 delete(USER, "Stops a gray release")
-                        .at(paths("/config/gray"))
+                        .atOps("/config/gray")
                         .takes(KEY, NAME)
                         .confirms(r -> grays.stop(r.caller(), r.get(KEY), r.get(NAME))));
     }

@@ -4,7 +4,6 @@ import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
-import static dev.pharos.server.api.review.ReviewParams.paths;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pharos.core.model.CommaList;
@@ -69,32 +68,32 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
                                 USER,
                                 "Lists the protected namespaces. For each namespace, shows whether"
                                         + " the caller may publish without approval")
-                        .at(paths("/namespace/protection"))
+                        .atOps("/namespace/protection")
                         .answersList(ProtectionStatus.class, this::list),
                 put(
                                 ADMIN,
                                 "Protects a namespace, so that changes need the approval of a"
                                         + " second user")
-                        .at(paths("/namespace/protection"))
+                        .atOps("/namespace/protection")
                         .takes(MARKED, COLOR, EXEMPT_ROLES)
                         .returns(Form.ONE, ProtectionNotices.class)
                         .blocking(this::protect),
                 delete(ADMIN, "Turns off the protection of a namespace")
-                        .at(paths("/namespace/protection"))
+                        .atOps("/namespace/protection")
                         .takes(MARKED)
                         .confirms(r -> protections.unprotect(r.caller(), r.get(MARKED))),
                 get(USER, "Lists the namespaces that refuse content with syntax errors")
-                        .at(paths("/namespace/syntax-check"))
+                        .atOps("/namespace/syntax-check")
                         .answersList(CheckedNamespace.class, _ -> checked()),
                 put(
                                 ADMIN,
                                 "Turns on the syntax check of a namespace. Every API then refuses"
                                         + " content with syntax errors")
-                        .at(paths("/namespace/syntax-check"))
+                        .atOps("/namespace/syntax-check")
                         .takes(MARKED)
                         .confirms(r -> protections.checkSyntax(r.caller(), r.get(MARKED), true)),
                 delete(ADMIN, "Turns off the syntax check of a namespace")
-                        .at(paths("/namespace/syntax-check"))
+                        .atOps("/namespace/syntax-check")
                         .takes(MARKED)
                         .confirms(r -> protections.checkSyntax(r.caller(), r.get(MARKED), false)));
     }

@@ -8,7 +8,6 @@ import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.review.ReviewParams.ID;
 import static dev.pharos.server.api.review.ReviewParams.REVISION;
 import static dev.pharos.server.api.review.ReviewParams.RULE;
-import static dev.pharos.server.api.review.ReviewParams.paths;
 import static dev.pharos.server.api.transfer.TransferEndpoints.ARCHIVE;
 import static dev.pharos.server.api.transfer.TransferEndpoints.TARGET;
 
@@ -113,53 +112,53 @@ public record RequestEndpoints(
     public List<Endpoint> endpoints() {
         return List.of(
                 get(USER, "Lists change requests, newest first")
-                        .at(paths("/request/list"))
+                        .atOps("/request/list")
                         .takes(LISTED_NAMESPACE, STATUS, PENDING, PAGE)
                         .answersPage(RequestSummary.class, this::list),
                 get(USER, "Shows a change request with its changes and its discussion")
-                        .at(paths("/request"))
+                        .atOps("/request")
                         .takes(ID)
                         .returns(Form.ONE, RequestDetail.class)
                         .blocking(this::show),
                 post(USER, "Creates a change request, and optionally publishes it at once")
-                        .at(paths("/request"))
+                        .atOps("/request")
                         .takes(NAMESPACE, START, FORCE, BODY)
                         .reads(Edit.Edits.class)
                         .returns(Form.ONE_OR_NULL, RequestSummary.class)
                         .blocking(this::create),
                 post(USER, "Creates a change request from the configurations in a zip file")
-                        .at(paths("/request/import"))
+                        .atOps("/request/import")
                         .takes(TARGET, NOTE, FORCE, ARCHIVE)
                         .answers(ImportedRequest.class, this::importArchive),
                 put(
                                 USER,
                                 "Adds changes to a change request, or replaces some of its changes."
                                         + " The change request must then be approved again")
-                        .at(paths("/request"))
+                        .atOps("/request")
                         .takes(ID, FORCE, BODY)
                         .reads(Edit.Edits.class)
                         .answers(RequestSummary.class, this::revise),
                 post(USER, "Comments on a change request")
-                        .at(paths("/request/comment"))
+                        .atOps("/request/comment")
                         .takes(ID, COMMENT, PLACE)
                         .answers(RequestSummary.class, this::comment),
                 post(USER, "Approves another user's change request")
-                        .at(paths("/request/approve"))
+                        .atOps("/request/approve")
                         .takes(ID, SEEN_REVISION, REASON)
                         .answers(RequestSummary.class, this::approve),
                 post(
                                 USER,
                                 "Rejects a change request. It stays rejected until its author"
                                         + " revises it")
-                        .at(paths("/request/reject"))
+                        .atOps("/request/reject")
                         .takes(ID, REASON)
                         .answers(RequestSummary.class, this::reject),
                 post(USER, "Closes a change request without publishing it")
-                        .at(paths("/request/withdraw"))
+                        .atOps("/request/withdraw")
                         .takes(ID)
                         .answers(RequestSummary.class, step(requests::withdraw)),
                 post(USER, "Publishes all changes of a change request atomically")
-                        .at(paths("/request/publish"))
+                        .atOps("/request/publish")
                         .takes(ID, REVISION)
                         .answers(RequestSummary.class, this::publish),
                 post(
@@ -167,18 +166,18 @@ public record RequestEndpoints(
                                 "Rolls back a published change request, by creating a new change"
                                         + " request with the opposite changes. If no approval is"
                                         + " needed, the new change request is published at once")
-                        .at(paths("/request/rollback"))
+                        .atOps("/request/rollback")
                         .takes(ID)
                         .answers(RequestSummary.class, step(requests::rollBack)),
                 put(
                                 USER,
                                 "Publishes the changes of a change request as a gray release, or"
                                         + " extends that gray release to more clients")
-                        .at(paths("/request/gray"))
+                        .atOps("/request/gray")
                         .takes(ID, REVISION, RULE)
                         .answers(RequestSummary.class, this::release),
                 delete(USER, "Stops the gray release of a change request")
-                        .at(paths("/request/gray"))
+                        .atOps("/request/gray")
                         .takes(ID)
                         .answers(RequestSummary.class, step(requests::stopGray)));
     }

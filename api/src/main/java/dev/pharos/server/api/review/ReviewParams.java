@@ -12,7 +12,7 @@ import dev.pharos.server.service.review.GrayService;
 import java.util.List;
 import java.util.Optional;
 
-/** The paths and parameters that several endpoints in this package share. */
+/** The parameters that several endpoints in this package share. */
 final class ReviewParams {
 
     static final Param<Long> ID =
@@ -42,11 +42,6 @@ final class ReviewParams {
                     GrayService::rule);
 
     private ReviewParams() {}
-
-    /** Returns an endpoint's paths in the console API and in the admin API. */
-    static String[] paths(String end) {
-        return new String[] {"/v3/console/ops" + end, "/v3/admin/ops" + end};
-    }
 
     /**
      * Parses a list of IP addresses. An invalid address is refused, because it would silently match

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  */
 record EntryName(String group, String dataId) {
     private static final String DOTS = "\\.+";
+    private static final Pattern UNSAFE = Pattern.compile("[%/\\\\\\x00-\\x1F]");
 
     /** Parses {@code group/dataId}. Returns empty if the name does not have exactly two parts. */
     static Optional<EntryName> parse(String name) {
@@ -32,17 +33,10 @@ record EntryName(String group, String dataId) {
     }
 
     private static String encode(String part) {
-        StringBuilder encoded = new StringBuilder();
-        boolean isDots = part.matches(DOTS);
-        for (int c : part.codePoints().toArray()) {
-            boolean isSafe = c != '%' && c != '/' && c != '\\' && c >= ' ';
-            if (isSafe && !isDots) {
-                encoded.appendCodePoint(c);
-            } else {
-                encoded.append('%').append("%02X".formatted(c));
-            }
-        }
-        return encoded.toString();
+        return part.matches(DOTS)
+                ? part.replace(".", "%2E")
+                : UNSAFE.matcher(part)
+                        .replaceAll(found -> "%%%02X".formatted((int) found.group().charAt(0)));
     }
 
     private static String decode(String part) {

@@ -134,7 +134,7 @@ public final class UdpSubscriptions {
             // The query still succeeds, even though the subscription was refused.
             return Optional.empty();
         }
-        fresh.recordAnswer(list.view().value());
+        fresh.lastAnswer = list.view().value();
         UdpSubscriber before = subscribers.put(key, fresh);
         if (before != null) {
             subscriptions.removeChannel(before);
@@ -165,20 +165,14 @@ public final class UdpSubscriptions {
         private final AtomicBoolean over = new AtomicBoolean();
         private final AtomicLong newest = new AtomicLong();
         private volatile long heardNanos;
+
+        /** The instances in the query response of the client, which need not be pushed again. */
         private volatile @Nullable ServiceView lastAnswer;
 
         UdpSubscriber(Subscriber subscriber, InetSocketAddress receiver) {
             this.subscriber = subscriber;
             this.receiver = receiver;
             this.heardNanos = runtime.nanos();
-        }
-
-        /**
-         * Records the instances that the client got in its query response, so that the same list is
-         * not pushed again.
-         */
-        void recordAnswer(ServiceView view) {
-            lastAnswer = view;
         }
 
         /**

@@ -27,8 +27,6 @@ import java.util.Optional;
 
 /** Manages webhooks. Nacos has no such endpoints. */
 public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
-    private static final String CONSOLE = "/v3/console/ops/webhook";
-    private static final String SCRIPTS = "/v3/admin/ops/webhook";
 
     private static final Param<String> NAME = text("name").required();
     private static final Param<Optional<String>> URL =
@@ -98,25 +96,25 @@ public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
     public List<Endpoint> endpoints() {
         return List.of(
                 get(ADMIN, "Lists the webhooks with their delivery status")
-                        .at(CONSOLE, SCRIPTS)
+                        .atOps("/webhook")
                         .answersList(WebhookStatus.class, this::list),
                 post(ADMIN, "Adds a webhook")
-                        .at(CONSOLE, SCRIPTS)
+                        .atOps("/webhook")
                         .takes(NAME, VALUES)
                         .confirms(r -> webhooks.add(r.caller(), r.get(NAME), r.get(VALUES))),
                 put(ADMIN, "Changes only the given settings of a webhook")
-                        .at(CONSOLE, SCRIPTS)
+                        .atOps("/webhook")
                         .takes(NAME, VALUES)
                         .confirms(r -> webhooks.change(r.caller(), r.get(NAME), r.get(VALUES))),
                 delete(ADMIN, "Removes a webhook")
-                        .at(CONSOLE, SCRIPTS)
+                        .atOps("/webhook")
                         .takes(NAME)
                         .confirms(r -> webhooks.remove(r.caller(), r.get(NAME))),
                 post(
                                 ADMIN,
                                 "Sends a test message, and returns whether the "
                                         + "receiver has accepted it")
-                        .at(CONSOLE + "/test", SCRIPTS + "/test")
+                        .atOps("/webhook/test")
                         .takes(NAME)
                         .answers(WebhookTest.class, this::test));
     }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.http.Forms;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.webhook.WebhookEndpoints.WebhookStatus;
 import dev.pharos.server.api.webhook.WebhookEndpoints.WebhookTest;
@@ -93,30 +94,23 @@ public final class WebhookCli {
             BufferedReader in =
                     new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             Map<String, String> form = new TreeMap<>(Map.of("name", name));
-            putIfGiven(
+            Forms.putIfGiven(
                     form,
                     "url",
                     "-".equals(url)
                             ? line(in, new Phrase("there is no URL in standard input"))
                             : url);
-            putIfGiven(
+            Forms.putIfGiven(
                     form,
                     "secret",
                     readsSecret
                             ? line(in, new Phrase("there is no secret in standard input"))
                             : null);
-            putIfGiven(form, "format", format);
-            putIfGiven(form, "events", events);
-            putIfGiven(form, "namespaces", namespaces);
-            putIfGiven(form, "language", language);
+            Forms.putIfGiven(form, "format", format);
+            Forms.putIfGiven(form, "events", events);
+            Forms.putIfGiven(form, "namespaces", namespaces);
+            Forms.putIfGiven(form, "language", language);
             return form;
-        }
-
-        private static void putIfGiven(
-                Map<String, String> form, String name, @Nullable String value) {
-            if (value != null) {
-                form.put(name, value);
-            }
         }
 
         private static String line(BufferedReader in, Phrase missing) throws IOException {

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pharos.core.model.Language;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.console.DataAge;
-import dev.pharos.server.api.json.InvalidJsonException;
+import dev.pharos.server.api.http.Forms;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.ResultCode;
@@ -23,7 +23,6 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +35,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
@@ -50,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeClient {
     private static final Phrase CLIENT_CERTIFICATE =
             new Phrase("if the node requires a client certificate, add --cert FILE and --key FILE");
-    static final String FORM = "application/x-www-form-urlencoded;charset=UTF-8";
+
     private static final int PAGE = 500;
     private static final int CONNECT_MILLIS = 3_000;
     private static final int READ_MILLIS = 30_000;
@@ -88,42 +86,54 @@ public final class NodeClient {
      *     it.
      */
     public record Response(int status, String body, Optional<Phrase> error) {
-        public Response(int status, String body) {
-            this(status, body, Optional.empty());
-        }
 
         /**
          * Reads an answer that may be a coded error. The node wraps a plain-text error of the API
          * v1 in JSON, and this method unwraps it. So callers see the same text from every server.
          */
         static Response of(int status, String body) {
-            if (status == HttpURLConnection.HTTP_OK || !body.startsWith(ENVELOPE_START)) {
-                return new Response(status, body);
+            JsonObject envelope =
+                    status == HttpURLConnection.HTTP_OK ? JsonObject.EMPTY : envelopeIn(body);
+            if (!(envelope.members().get("error") instanceof JsonObject texts && texts.has("en"))) {
+                return new Response(status, body, Optional.empty());
             }
-            try {
-                JsonObject envelope = Json.parse(body);
-                JsonObject texts = envelope.object("error").orElse(new JsonObject(Map.of()));
-                Optional<Phrase> error =
-                        texts.text("en")
-                                .map(
-                                        english ->
-                                                Phrase.computed(
-                                                        one ->
-                                                                texts.text(
-                                                                        one.toString(), english)));
-                boolean isWrapped = error.isPresent() && !envelope.has("data");
-                return new Response(
-                        status, isWrapped ? envelope.text("message", body) : body, error);
-            } catch (InvalidJsonException _) {
-                return new Response(status, body);
-            }
+            String english = texts.text("en", "");
+            Phrase error = Phrase.computed(language -> texts.text(language.toString(), english));
+            String plain = envelope.has("data") ? body : envelope.scalar("message").orElse(body);
+            return new Response(status, plain, Optional.of(error));
+        }
+
+        /**
+         * Returns an empty object if the body has no envelope. It may come from a proxy, for
+         * example.
+         */
+        private static JsonObject envelopeIn(String body) {
+            return body.startsWith(ENVELOPE_START)
+                    ? Json.read(body).orElse(JsonObject.EMPTY)
+                    : JsonObject.EMPTY;
         }
 
         /**
          * Returns the reason for a refusal. It stays English if the node has sent no Chinese text.
          */
         public Phrase reason() {
-            return error.orElseGet(() -> Phrase.of(reasonIn(body)));
+            return error.orElseGet(() -> Phrase.of(uncodedReason()));
+        }
+
+        /** Returns the error message in a v2 or v3 envelope, or else the whole body. */
+        private String uncodedReason() {
+            JsonObject envelope = envelopeIn(body);
+            String message = envelope.scalar("message").orElse(body.strip());
+            // Leaves out the standard message of a result code, such as "server error", when the
+            // data field has a more exact reason.
+            boolean isStandard =
+                    Stream.of(ResultCode.values())
+                            .map(ResultCode::message)
+                            .anyMatch(message::equals);
+            return envelope.scalar("data")
+                    .filter(data -> !data.isBlank() && !data.equals("false"))
+                    .map(data -> isStandard || data.equals(message) ? data : message + ": " + data)
+                    .orElse(message);
         }
 
         public boolean isSuccess() {
@@ -243,12 +253,12 @@ public final class NodeClient {
     }
 
     public Response find(String path, Map<String, String> parameters) throws IOException {
-        return ask("GET", path + "?" + form(parameters), Map.of(), "");
+        return ask("GET", path + "?" + Forms.encode(parameters), Map.of(), "");
     }
 
     public Response send(String path, Map<String, String> headers, Map<String, String> parameters)
             throws IOException {
-        return ask("POST", path, headers, form(parameters));
+        return ask("POST", path, headers, Forms.encode(parameters));
     }
 
     public Response post(String path, Map<String, String> parameters) throws IOException {
@@ -256,11 +266,11 @@ public final class NodeClient {
     }
 
     public Response put(String path, Map<String, String> parameters) throws IOException {
-        return ask("PUT", path, Map.of(), form(parameters));
+        return ask("PUT", path, Map.of(), Forms.encode(parameters));
     }
 
     public Response delete(String path, Map<String, String> parameters) throws IOException {
-        return ask("DELETE", path + "?" + form(parameters), Map.of(), "");
+        return ask("DELETE", path + "?" + Forms.encode(parameters), Map.of(), "");
     }
 
     /**
@@ -272,7 +282,7 @@ public final class NodeClient {
     public Response change(
             String method, String path, Map<String, String> query, String type, byte[] body)
             throws IOException {
-        HttpURLConnection connection = open(method, path + "?" + form(query));
+        HttpURLConnection connection = open(method, path + "?" + Forms.encode(query));
         connection.setReadTimeout(CHANGE_MILLIS);
         connection.setRequestProperty("Content-Type", type);
         connection.setDoOutput(true);
@@ -299,7 +309,7 @@ public final class NodeClient {
     /** Sends a form as a write request, which is never retried. */
     public Response change(String method, String path, Map<String, String> form)
             throws IOException {
-        return change(method, path, Map.of(), FORM, form(form).getBytes(UTF_8));
+        return change(method, path, Map.of(), Forms.TYPE, Forms.encode(form).getBytes(UTF_8));
     }
 
     /** Returns a JSON object. Fails with the node's message when the response is an error. */
@@ -384,33 +394,6 @@ public final class NodeClient {
     }
 
     /**
-     * Extracts the error message from a v2 or v3 response envelope. Any other body is returned
-     * unchanged.
-     */
-    private static String reasonIn(String body) {
-        if (!body.startsWith(ENVELOPE_START)) {
-            return body.strip();
-        }
-        try {
-            JsonObject envelope = Json.parse(body);
-            String message = envelope.text("message", body);
-            // Leaves out the standard message of a result code, such as "server error", when the
-            // data field has a more exact reason.
-            boolean isStandard =
-                    Stream.of(ResultCode.values())
-                            .map(ResultCode::message)
-                            .anyMatch(message::equals);
-            return envelope.scalar("data")
-                    .filter(data -> !data.isBlank() && !data.equals("false"))
-                    .map(data -> isStandard || data.equals(message) ? data : message + ": " + data)
-                    .orElse(message);
-        } catch (InvalidJsonException _) {
-            // The body is not JSON, so it has no envelope. It may come from a proxy, for example.
-            return body.strip();
-        }
-    }
-
-    /**
      * Downloads a body of any size into a file. Fails with the node's message if the response is an
      * error.
      */
@@ -479,7 +462,7 @@ public final class NodeClient {
             headers.forEach(connection::setRequestProperty);
             if (!form.isEmpty()) {
                 connection.setDoOutput(true);
-                connection.setRequestProperty("Content-Type", FORM);
+                connection.setRequestProperty("Content-Type", Forms.TYPE);
                 connection.getOutputStream().write(form.getBytes(UTF_8));
             }
             Response response = Response.of(connection.getResponseCode(), body(connection));
@@ -600,12 +583,5 @@ public final class NodeClient {
                         : connection.getErrorStream()) {
             return body == null ? "" : new String(body.readAllBytes(), UTF_8);
         }
-    }
-
-    /** Encodes parameters as a query or form. */
-    public static String form(Map<String, String> parameters) {
-        return parameters.entrySet().stream()
-                .map(entry -> entry.getKey() + "=" + URLEncoder.encode(entry.getValue(), UTF_8))
-                .collect(Collectors.joining("&"));
     }
 }

@@ -7,6 +7,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.config.GrayListEndpoints.GrayConfig;
 import dev.pharos.server.api.console.ConsoleConfigEndpoints.GrayVersion;
+import dev.pharos.server.api.http.Forms;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.Messages;
 import dev.pharos.server.api.review.Edit;
@@ -22,7 +23,6 @@ import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
@@ -66,13 +66,7 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
     /** Returns the request parameters that identify a configuration. */
     public static Map<String, String> parameters(ConfigKey key) {
         Map<String, String> names = Map.of("groupName", key.group(), "dataId", key.dataId());
-        return with(names, "namespaceId", key.namespace().id());
-    }
-
-    private static Map<String, String> with(Map<String, String> others, String name, Object value) {
-        Map<String, String> all = new TreeMap<>(others);
-        all.put(name, value.toString());
-        return all;
+        return Forms.with(names, "namespaceId", key.namespace().id());
     }
 
     /** Sends a GET request, and returns the {@code data} object of the answer. */
@@ -110,7 +104,7 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
 
     /** Returns a change request, or empty if it does not exist. */
     public Optional<RequestDetail> findRequest(long id) throws IOException {
-        NodeClient.Response response = node.find(base + "/request", with(Map.of(), "id", id));
+        NodeClient.Response response = node.find(base + "/request", Forms.with(Map.of(), "id", id));
         return response.status() == HttpURLConnection.HTTP_NOT_FOUND && !isUnknownPath(response)
                 ? Optional.empty()
                 : Optional.of(node.data(envelope(response)).as(RequestDetail.class));
@@ -118,7 +112,7 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
 
     /** Works like {@link #findRequest}, but fails if the change request does not exist. */
     public RequestDetail request(long id) throws IOException {
-        return read("/request", with(Map.of(), "id", id)).as(RequestDetail.class);
+        return read("/request", Forms.with(Map.of(), "id", id)).as(RequestDetail.class);
     }
 
     /**
@@ -127,7 +121,7 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
      */
     public RequestSummary step(String method, String step, long id, Map<String, String> others)
             throws IOException {
-        Map<String, String> form = with(others, "id", id);
+        Map<String, String> form = Forms.with(others, "id", id);
         return summary(change(method, "/request/" + step, form, CHECK_REQUESTS));
     }
 
@@ -140,8 +134,8 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
     public JsonObject change(String method, String path, Map<String, String> form, String check)
             throws IOException {
         boolean hasBody = !method.equals("DELETE");
-        byte[] body = hasBody ? NodeClient.form(form).getBytes(UTF_8) : new byte[0];
-        return send(method, path, hasBody ? Map.of() : form, NodeClient.FORM, body, check);
+        byte[] body = hasBody ? Forms.encode(form).getBytes(UTF_8) : new byte[0];
+        return send(method, path, hasBody ? Map.of() : form, Forms.TYPE, body, check);
     }
 
     /** Returns whether the user needs the approval of a second user to write in a namespace. */
@@ -173,7 +167,7 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
     public RequestSummary propose(
             Namespace namespace, String note, List<Edit> edits, Map<String, String> force)
             throws IOException {
-        Map<String, String> query = with(force, "namespaceId", namespace.id());
+        Map<String, String> query = Forms.with(force, "namespaceId", namespace.id());
         return summary(sendEdits("POST", query, Optional.of(note), edits));
     }
 
@@ -185,7 +179,7 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
             Namespace namespace, String note, List<Edit> edits, Map<String, String> force)
             throws IOException {
         Map<String, String> query =
-                with(with(force, "namespaceId", namespace.id()), "publish", true);
+                Forms.with(Forms.with(force, "namespaceId", namespace.id()), "publish", true);
         return sendEdits("POST", query, Optional.of(note), edits)
                 .object("data")
                 .map(data -> data.as(RequestSummary.class));
@@ -198,7 +192,7 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
     public RequestSummary revise(
             long id, Optional<String> note, List<Edit> edits, Map<String, String> force)
             throws IOException {
-        return summary(sendEdits("PUT", with(force, "id", id), note, edits));
+        return summary(sendEdits("PUT", Forms.with(force, "id", id), note, edits));
     }
 
     private RequestSummary summary(JsonObject envelope) throws IOException {
@@ -330,7 +324,8 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
      */
     public List<GrayConfig> grays(Map<String, String> search) throws IOException {
         NodeClient.Response response =
-                node.find("/v1/cs/configs/grays", with(search, "pageSize", Integer.MAX_VALUE));
+                node.find(
+                        "/v1/cs/configs/grays", Forms.with(search, "pageSize", Integer.MAX_VALUE));
         return response.status() == HttpURLConnection.HTTP_NOT_FOUND
                 ? List.of()
                 : node.object(response).list("pageItems", GrayConfig.class);

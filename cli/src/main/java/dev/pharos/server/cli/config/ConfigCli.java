@@ -54,7 +54,7 @@ import picocli.CommandLine.Option;
             "  pharos config sync configs --apply                   publish the files"
         })
 public final class ConfigCli {
-    public static final String CONFIGS = "/v1/cs/configs";
+
     static final String HISTORY = "/v1/cs/history";
 
     private static final String LINES_A_PAGE = "2000";
@@ -114,7 +114,7 @@ public final class ConfigCli {
             search.putAll(Map.of("withContent", "false", "pageSize", LINES_A_PAGE));
         }
         OpsClient ops = command.ops();
-        List<JsonObject> found = ops.node().pages(CONFIGS, search, "pageItems");
+        List<JsonObject> found = ops.node().pages(StoredConfigs.CONFIGS, search, "pageItems");
         List<GrayConfig> grays = ops.grays(search);
         if (command.json()) {
             command.result(

@@ -173,11 +173,11 @@ final class ConfigPullCli implements Callable<Integer> {
         }
     }
 
-    private void list(Phrase message, List<Path> files) {
-        files.forEach(file -> command.line(message.with("file", file)));
+    private void list(Phrase message, Map<ConfigKey, Path> files) {
+        files.values().forEach(file -> command.line(message.with("file", file)));
     }
 
-    private static List<String> names(List<Path> files) {
-        return files.stream().map(Path::toString).toList();
+    private static List<String> names(Map<ConfigKey, Path> files) {
+        return files.values().stream().map(Path::toString).toList();
     }
 }

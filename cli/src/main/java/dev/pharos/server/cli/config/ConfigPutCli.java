@@ -134,7 +134,7 @@ final class ConfigPutCli implements Callable<Integer> {
             before.flatMap(one -> one.text(field)).ifPresent(value -> form.put(field, value));
         }
         form.put("keep", String.join(",", KEPT) + (type.isEmpty() ? ",type" : ""));
-        NodeClient.Response response = node.send(ConfigCli.CONFIGS, condition, form);
+        NodeClient.Response response = node.send(StoredConfigs.CONFIGS, condition, form);
         if (response.status() == HTTP_CONFLICT && (fresh || md5.isPresent())) {
             throw new PhrasedException(conflict(stored));
         }

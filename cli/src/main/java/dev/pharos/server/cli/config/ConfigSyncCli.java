@@ -128,7 +128,7 @@ final class ConfigSyncCli implements Callable<Integer> {
                             .with("folder", root)
                             .with("path", root.resolve("GROUP").resolve("DATA_ID")));
         }
-        SyncPlan plan = SyncPlan.of(folder, stored, content::decodeOneOfMany, prunes, progress);
+        SyncPlan plan = SyncPlan.of(folder, stored, content, prunes, progress);
         Map<String, String> forced =
                 apply.force().parameters(folder.files().keySet(), folder.files());
         plan.print(command, isBrief);

@@ -24,59 +24,43 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Writes the configurations of a namespace into a folder. */
-public final class FolderPull {
-    private final ConfigFolder folder;
-    private final SortedMap<ConfigKey, ConfigContent> stored;
-    private final SortedMap<ConfigKey, Path> missing = new TreeMap<>();
-    private final SortedMap<ConfigKey, Path> different = new TreeMap<>();
-    private final SortedMap<ConfigKey, Path> stale = new TreeMap<>();
-
-    /** The file names that are in use in each folder, normalized by {@link FileNames#folded}. */
-    private final Map<Path, Set<String>> taken = new HashMap<>();
-
-    private FolderPull(ConfigFolder folder, SortedMap<ConfigKey, ConfigContent> stored) {
-        this.folder = folder;
-        this.stored = stored;
-    }
-
+/**
+ * Writes the configurations of a namespace into a folder.
+ *
+ * @param missing the files that do not exist yet
+ * @param different the files whose content differs from their configuration
+ * @param stale the files that have no matching configuration
+ */
+public record FolderPull(
+        ConfigFolder folder,
+        SortedMap<ConfigKey, ConfigContent> stored,
+        Map<ConfigKey, Path> missing,
+        Map<ConfigKey, Path> different,
+        Map<ConfigKey, Path> stale) {
     /** Determines which files must be written. It does not write anything yet. */
     public static FolderPull plan(ConfigFolder folder, SortedMap<ConfigKey, ConfigContent> stored)
             throws IOException {
-        FolderPull pull = new FolderPull(folder, stored);
+        Map<ConfigKey, Path> missing = new TreeMap<>();
+        Map<ConfigKey, Path> different = new TreeMap<>();
         Map<String, Path> groups = new HashMap<>(folder.groups());
+        Map<Path, Set<String>> taken = new HashMap<>();
         for (Map.Entry<ConfigKey, ConfigContent> one : stored.entrySet()) {
             ConfigKey key = one.getKey();
             Path file = folder.files().get(key);
             if (file == null) {
                 Path group = groups.get(key.group());
                 if (group == null) {
-                    group = pull.free(folder.root(), key.group());
+                    group = free(folder.root(), key.group(), taken);
                     groups.put(key.group(), group);
                 }
-                pull.missing.put(key, pull.free(group, key.dataId()));
+                missing.put(key, free(group, key.dataId(), taken));
             } else if (!has(ConfigFolder.read(file), one.getValue().text())) {
-                pull.different.put(key, file);
+                different.put(key, file);
             }
         }
-        pull.stale.putAll(folder.files());
-        pull.stale.keySet().removeAll(stored.keySet());
-        return pull;
-    }
-
-    /** Returns the files that do not exist yet. */
-    public List<Path> missing() {
-        return List.copyOf(missing.values());
-    }
-
-    /** Returns the files whose content differs from their configuration. */
-    public List<Path> different() {
-        return List.copyOf(different.values());
-    }
-
-    /** Returns the files that have no matching configuration. */
-    public List<Path> stale() {
-        return List.copyOf(stale.values());
+        Map<ConfigKey, Path> stale = new TreeMap<>(folder.files());
+        stale.keySet().removeAll(stored.keySet());
+        return new FolderPull(folder, stored, missing, different, stale);
     }
 
     /** Writes the index, creates the missing files, and overwrites the files that differ. */
@@ -135,8 +119,11 @@ public final class FolderPull {
     /**
      * Returns a path for a data ID or group that does not collide with an existing file, even if
      * case is ignored.
+     *
+     * @param taken the names that are in use in each folder, normalized by {@link FileNames#folded}
      */
-    private Path free(Path parent, String name) throws IOException {
+    private static Path free(Path parent, String name, Map<Path, Set<String>> taken)
+            throws IOException {
         Set<String> names = taken.get(parent);
         if (names == null) {
             names = new HashSet<>();

@@ -8,6 +8,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.review.Edit;
+import dev.pharos.server.cli.change.ContentFile;
 import dev.pharos.server.cli.change.ForceOption;
 import dev.pharos.server.cli.change.LineDiff;
 import dev.pharos.server.cli.change.RequestText;
@@ -55,11 +56,6 @@ public final class SyncPlan {
      */
     private final List<String> adapted = new ArrayList<>();
 
-    /** Turns the bytes of a file into text, or fails with the reason. */
-    public interface Decoder {
-        String decode(String name, byte[] bytes) throws IOException;
-    }
-
     /**
      * A planned change of one configuration.
      *
@@ -88,7 +84,7 @@ public final class SyncPlan {
     public static SyncPlan of(
             ConfigFolder folder,
             SortedMap<ConfigKey, ConfigContent> stored,
-            Decoder decoder,
+            ContentFile decoder,
             boolean prunes,
             Progress progress) {
         SyncPlan plan = new SyncPlan(folder, stored);
@@ -190,7 +186,7 @@ public final class SyncPlan {
                                 .with("count", removals));
     }
 
-    /** Prints the With {@code isBrief}, the contents are left out. */
+    /** Prints the plan. With {@code isBrief}, the contents are left out. */
     public void print(OutputFormat format, boolean isBrief) {
         if (!format.json()) {
             for (SyncPlan.Difference one : differences) {
@@ -278,28 +274,23 @@ public final class SyncPlan {
                 .with("reason", one.reason());
     }
 
-    private void compare(ConfigKey key, Path file, Decoder decoder) throws IOException {
+    private void compare(ConfigKey key, Path file, ContentFile decoder) throws IOException {
         byte[] bytes = ConfigFolder.read(file);
         Optional<ConfigContent> now = Optional.ofNullable(stored.get(key));
         String before = now.map(ConfigContent::text).orElse("");
         // An unchanged file is not decoded. The decoder rejects text that looks like binary data,
         // but such text may have been pulled from the server.
         boolean isPulled = Arrays.equals(bytes, before.getBytes(UTF_8));
-        String saved = isPulled ? before : decoder.decode(file.toString(), bytes);
+        String saved = isPulled ? before : decoder.decodeOneOfMany(file.toString(), bytes);
         boolean isSame = now.isPresent() && EditorText.isSame(before, saved);
         String after = isSame ? before : EditorText.like(before, saved);
         if (!after.equals(saved)) {
             adapted.add(folder.root().relativize(file).toString());
         }
         if (isSame) {
+            Phrase known = new Phrase(" (already published with this error)");
             now.flatMap(one -> check(key, file, one))
-                    .ifPresent(
-                            problem ->
-                                    warnings.add(
-                                            problem.plus(
-                                                    new Phrase(
-                                                            " (already published with this"
-                                                                    + " error)"))));
+                    .ifPresent(one -> warnings.add(one.plus(known)));
             return;
         }
         if (now.map(one -> !one.encryptedKey().isEmpty())

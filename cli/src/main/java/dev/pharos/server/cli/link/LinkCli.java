@@ -15,7 +15,6 @@ import dev.pharos.server.spi.link.LinkStatus;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,7 +64,8 @@ public final class LinkCli {
                     new Phrase("added the link {link}; pharos link status shows its progress")
                             .with("link", name));
         } else {
-            JsonObject preview = data(node, node.change("POST", PATH + "/preview", form));
+            JsonObject preview =
+                    node.data(node.object(node.change("POST", PATH + "/preview", form)));
             command.result(json -> json.members(preview));
             new LinkText(command, name).preview(preview.as(LinkPreview.class));
         }
@@ -119,7 +119,7 @@ public final class LinkCli {
                                             + " configurations.")
                     boolean isForced)
             throws IOException {
-        Map<String, String> form = new TreeMap<>(options.form(name, command.language()));
+        Map<String, String> form = options.form(name, command.language());
         if (form.size() == 1) {
             throw new PhrasedException(
                     new Phrase("no option was given; pharos link change --help lists the options"));
@@ -161,7 +161,8 @@ public final class LinkCli {
                 Map.of("name", name, "configurations", isAll ? "*" : String.join(",", configs));
         NodeClient node = command.node();
         LinkOverwrite result =
-                data(node, node.change("POST", PATH + "/overwrite", form)).as(LinkOverwrite.class);
+                node.data(node.object(node.change("POST", PATH + "/overwrite", form)))
+                        .as(LinkOverwrite.class);
         List<String> approved = result.configurations();
         command.result(json -> json.members(result));
         for (String one : approved) {
@@ -198,7 +199,8 @@ public final class LinkCli {
         NodeClient node = command.node();
         Map<String, String> query = Map.of("name", name);
         JsonObject answer =
-                data(node, node.change("DELETE", PATH, query, "text/plain", new byte[0]));
+                node.data(
+                        node.object(node.change("DELETE", PATH, query, "text/plain", new byte[0])));
         Removal removal = answer.as(Removal.class);
         command.result(json -> json.text("removed", name).members(answer));
         command.line(
@@ -233,10 +235,5 @@ public final class LinkCli {
                                             + " metadata pharos.link")
                             .with("link", name));
         }
-    }
-
-    private static JsonObject data(NodeClient node, NodeClient.Response response)
-            throws IOException {
-        return node.object(response).object("data").orElseGet(() -> new JsonObject(Map.of()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.server.cli.link;
 
 import dev.pharos.core.model.Language;
+import dev.pharos.server.api.http.Forms;
 import dev.pharos.server.cli.options.CredentialFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -138,28 +138,23 @@ final class LinkOptions {
     /** Returns the request parameters for the options that the user has given. */
     Map<String, String> form(String name, Language language) throws IOException {
         Map<String, String> form = new TreeMap<>(Map.of("name", name));
-        BiConsumer<String, @Nullable Object> put =
-                (key, value) -> {
-                    if (value != null) {
-                        form.put(key, value.toString());
-                    }
-                };
-        put.accept("to", to);
-        put.accept("user", user);
-        put.accept("linkPassword", password(language));
-        put.accept("trust", trust == null ? null : CredentialFiles.read("--trust", trust));
-        put.accept("grpcTls", grpcTls);
-        put.accept("grpcOffset", grpcOffset);
-        put.accept("protocol", protocol);
-        put.accept("namespaces", namespaces);
-        put.accept("services", services);
-        put.accept("instances", instances);
-        put.accept("configurations", configurations);
-        put.accept("fallback", fallback);
-        put.accept("graceSeconds", grace);
-        put.accept("localUser", localUser);
-        put.accept("sendSecrets", sendSecrets);
-        put.accept("site", site);
+        Forms.putIfGiven(form, "to", to);
+        Forms.putIfGiven(form, "user", user);
+        Forms.putIfGiven(form, "linkPassword", password(language));
+        Forms.putIfGiven(
+                form, "trust", trust == null ? null : CredentialFiles.read("--trust", trust));
+        Forms.putIfGiven(form, "grpcTls", grpcTls);
+        Forms.putIfGiven(form, "grpcOffset", grpcOffset);
+        Forms.putIfGiven(form, "protocol", protocol);
+        Forms.putIfGiven(form, "namespaces", namespaces);
+        Forms.putIfGiven(form, "services", services);
+        Forms.putIfGiven(form, "instances", instances);
+        Forms.putIfGiven(form, "configurations", configurations);
+        Forms.putIfGiven(form, "fallback", fallback);
+        Forms.putIfGiven(form, "graceSeconds", grace);
+        Forms.putIfGiven(form, "localUser", localUser);
+        Forms.putIfGiven(form, "sendSecrets", sendSecrets);
+        Forms.putIfGiven(form, "site", site);
         return form;
     }
 

@@ -84,13 +84,9 @@ public final class SettingsCli implements Callable<Integer> {
         List<GivenSetting> counting = loaded.effectiveSettings();
         TextTable table = new TextTable(new Phrase("KEY"), new Phrase("VALUE"), new Phrase("SET"));
         counting.forEach(one -> table.row(one.key(), one.value(), one.place()));
-        defaults(loaded)
-                .forEach(
-                        key ->
-                                table.row(
-                                        key.name(),
-                                        key.formattedDefault(),
-                                        new Phrase("by default")));
+        for (SettingKey<?> key : defaults(loaded)) {
+            table.row(key.name(), key.formattedDefault(), new Phrase("by default"));
+        }
         if (counting.isEmpty() && !all) {
             format.line(
                     new Phrase(

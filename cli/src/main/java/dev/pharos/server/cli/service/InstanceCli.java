@@ -3,6 +3,7 @@ package dev.pharos.server.cli.service;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.server.api.console.InstanceStatus;
+import dev.pharos.server.api.http.Forms;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,11 +56,9 @@ abstract sealed class InstanceCli implements Callable<Integer> {
             throw new PhrasedException(
                     new Phrase("{address} (expected: IP:PORT)").with("address", address));
         }
-        Map<String, String> place = new TreeMap<>(service.parameters());
-        place.put("clusterName", cluster);
+        Map<String, String> place = Forms.with(service.parameters(), "clusterName", cluster);
         NodeClient node = command.node();
-        Map<String, String> search = new TreeMap<>(place);
-        search.put("address", address);
+        Map<String, String> search = Forms.with(place, "address", address);
         NodeClient.Response response = node.find("/v3/console/ops/instance/list", search);
         List<InstanceStatus> found =
                 response.isMissingService() ? List.of() : instances(node, response);

@@ -3,6 +3,7 @@ package dev.pharos.server.cli.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.http.Forms;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
@@ -94,8 +95,8 @@ public final class ServiceCli {
         }
         List<JsonObject> hosts = new ArrayList<>();
         for (JsonObject cluster : Json.parse(profile.body()).objects("clusters")) {
-            Map<String, String> where = new HashMap<>(parameters);
-            where.put("clusterName", cluster.text("name", ""));
+            Map<String, String> where =
+                    Forms.with(parameters, "clusterName", cluster.text("name", ""));
             hosts.addAll(node.pages("/v1/ns/catalog/instances", where, "list"));
         }
         command.result(
@@ -202,9 +203,8 @@ public final class ServiceCli {
         private int last;
 
         Map<String, String> parameters() {
-            Map<String, String> all = new HashMap<>(service.parameters());
-            all.putAll(Map.of("address", address, "pageSize", String.valueOf(last)));
-            return all;
+            return Forms.with(
+                    Forms.with(service.parameters(), "address", address), "pageSize", last);
         }
     }
 

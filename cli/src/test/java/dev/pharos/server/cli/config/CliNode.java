@@ -8,6 +8,7 @@ import dev.pharos.server.api.auth.RunningNode;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.settings.Settings;
@@ -99,7 +100,7 @@ public final class CliNode implements AutoCloseable {
             form.put(more[i], more[i + 1]);
         }
         NodeClient.Response response =
-                new NodeClient(base()).send(ConfigCli.CONFIGS, Map.of(), form);
+                new NodeClient(base()).send(StoredConfigs.CONFIGS, Map.of(), form);
         assertThat(response.isSuccess()).as(response.body()).isTrue();
     }
 
@@ -108,7 +109,7 @@ public final class CliNode implements AutoCloseable {
         String body =
                 new NodeClient(base())
                         .find(
-                                ConfigCli.CONFIGS,
+                                StoredConfigs.CONFIGS,
                                 Map.of(
                                         "show", "all", "tenant", namespace, "group", group,
                                         "dataId", dataId))

@@ -2,6 +2,7 @@ package dev.pharos.server.remote.link;
 
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
+import dev.pharos.server.api.http.Forms;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.service.link.side.Pace;
@@ -108,7 +109,7 @@ record HttpInstances(RemoteCatalog catalog, Pace pace) implements InstanceApi {
                                         .text("serviceName", service.grouped())
                                         .number("weight", instance.weight())
                                         .texts("metadata", instance.metadata()));
-        Map<String, String> query = RemotePages.with(address(service, instance), "beat", beat);
+        Map<String, String> query = Forms.with(address(service, instance), "beat", beat);
         RemoteHttp.Response response =
                 catalog.http().send("PUT", path() + "/beat", query).require();
         return Json.read(response.body(), json -> json.integer("code", 0)).orElse(0)

@@ -1,6 +1,7 @@
 package dev.pharos.server.remote.link;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.http.Forms;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.StageFailures;
@@ -59,7 +60,7 @@ final class LinkTransport implements Transport {
                                         ? BodyPublishers.noBody()
                                         : BodyPublishers.ofString(form));
         if (!form.isEmpty()) {
-            request.header("Content-Type", "application/x-www-form-urlencoded;charset=UTF-8");
+            request.header("Content-Type", Forms.TYPE);
         }
         headers.forEach(request::header);
         CompletableFuture<HttpResponse<String>> pending;

@@ -1,13 +1,12 @@
 package dev.pharos.server.remote.link;
 
-import static dev.pharos.server.remote.link.RemotePages.with;
-
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.core.naming.ServiceDefinition;
+import dev.pharos.server.api.http.Forms;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.naming.InstanceJson;
@@ -161,7 +160,7 @@ record RemoteCatalog(RemoteHttp http, Product product) {
         String list = product.isV3() ? "data" : "list";
         List<Instance> all = new ArrayList<>();
         for (String cluster : clusters) {
-            Map<String, String> search = with(parameters(service), "clusterName", cluster);
+            Map<String, String> search = Forms.with(parameters(service), "clusterName", cluster);
             RemoteHttp.Response response = pages().page(path, search, 1, ALL_INSTANCES);
             if (!isMissing(response)) {
                 all.addAll(response.read(json -> instances(service, json.objects(list))));
@@ -183,7 +182,7 @@ record RemoteCatalog(RemoteHttp http, Product product) {
         // Only this API of r-nacos needs the name without the group.
         Map<String, String> search =
                 product.kind() == Product.Kind.R_NACOS
-                        ? with(parameters(service), "serviceName", service.name())
+                        ? Forms.with(parameters(service), "serviceName", service.name())
                         : parameters(service);
         Predicate<JsonObject> isLink =
                 json ->

@@ -1,7 +1,5 @@
 package dev.pharos.server.remote.link;
 
-import static dev.pharos.server.remote.link.RemotePages.with;
-
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.GrayRelease;
@@ -10,6 +8,7 @@ import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.http.Forms;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.config.edit.ConfigTypes;
@@ -252,7 +251,7 @@ public final class RemoteConfigs implements ConfigSide {
     private RemoteHttp.Response beta(String method, ConfigKey key) throws IOException {
         return product.isV3()
                 ? http.send(method, path() + "/beta", parameters(key))
-                : http.send(method, path(), with(parameters(key), "beta", "true"));
+                : http.send(method, path(), Forms.with(parameters(key), "beta", "true"));
     }
 
     private static Gray grayOfPharos(JsonObject json) {
@@ -290,7 +289,7 @@ public final class RemoteConfigs implements ConfigSide {
 
     private Optional<Stored> fetch(ConfigKey key, String tenant) throws IOException {
         RemoteHttp.Response response =
-                http.get(path(), with(parameters(key, tenant), "show", "all"));
+                http.get(path(), Forms.with(parameters(key, tenant), "show", "all"));
         if (response.status() == HttpURLConnection.HTTP_NOT_FOUND
                 || (response.isSuccess()
                         && response.body().isEmpty()
@@ -360,8 +359,7 @@ public final class RemoteConfigs implements ConfigSide {
             form.put("srcUser", author);
             form.put("configTags", form.get("config_tags"));
         }
-        boolean isLarge =
-                product.number() > 0 && RemoteHttp.encode(form).length() >= FORM_MAX_BYTES;
+        boolean isLarge = product.number() > 0 && Forms.encode(form).length() >= FORM_MAX_BYTES;
         if (isLarge) {
             publishOverGrpc(key, index.tenant(), form, casMd5);
         } else {

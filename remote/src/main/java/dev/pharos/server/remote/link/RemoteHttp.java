@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.http.Forms;
 import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -172,7 +172,10 @@ public final class RemoteHttp implements AutoCloseable {
     /** Sends a request whose parameters are in the query. */
     Response send(String method, String path, Map<String, String> query) throws IOException {
         return send(
-                method, query.isEmpty() ? path : path + "?" + encode(query), Map.of(), Map.of());
+                method,
+                query.isEmpty() ? path : path + "?" + Forms.encode(query),
+                Map.of(),
+                Map.of());
     }
 
     /** Sends a request. If the server denies it, logs in again and repeats it once. */
@@ -269,19 +272,13 @@ public final class RemoteHttp implements AutoCloseable {
             all.put("Authorization", BEARER + accessToken);
             all.put("accessToken", accessToken);
         }
-        Response response = transport.send(method, target, all, encode(form));
+        Response response = transport.send(method, target, all, Forms.encode(form));
         if (response.status() >= HttpURLConnection.HTTP_BAD_GATEWAY) {
             throw new PhrasedException(
                     new Phrase("the server is not available ({reason})")
                             .with("reason", response.reason()));
         }
         return response;
-    }
-
-    static String encode(Map<String, String> parameters) {
-        return parameters.entrySet().stream()
-                .map(one -> one.getKey() + "=" + URLEncoder.encode(one.getValue(), UTF_8))
-                .collect(Collectors.joining("&"));
     }
 
     @Override

@@ -1,11 +1,11 @@
 package dev.pharos.server.remote.link;
 
+import dev.pharos.server.api.http.Forms;
 import dev.pharos.server.api.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Reads all pages of a list from the other side. */
@@ -55,14 +55,7 @@ record RemotePages(RemoteHttp http, Product product) {
 
     RemoteHttp.Response page(String path, Map<String, String> search, int number, int size)
             throws IOException {
-        Map<String, String> query = with(search, "pageNo", Integer.toString(number));
-        return http.get(path, with(query, "pageSize", Integer.toString(size)));
-    }
-
-    /** Returns the parameters plus one more parameter. */
-    static Map<String, String> with(Map<String, String> parameters, String name, String value) {
-        Map<String, String> all = new TreeMap<>(parameters);
-        all.put(name, value);
-        return all;
+        Map<String, String> query = Forms.with(search, "pageNo", Integer.toString(number));
+        return http.get(path, Forms.with(query, "pageSize", Integer.toString(size)));
     }
 }

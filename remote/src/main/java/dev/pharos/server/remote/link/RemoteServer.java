@@ -90,15 +90,12 @@ final class RemoteServer implements OtherSide {
          */
         private List<Instance> replaceLeftBehind(List<Instance> wanted, List<Instance> listed)
                 throws IOException {
-            Set<Instance.Address> expiring =
-                    listed.stream()
-                            .filter(
-                                    one ->
-                                            !CopyMark.isCopy(one)
-                                                    && one.ephemeral()
-                                                    && !one.healthy())
-                            .map(Instance::address)
-                            .collect(Collectors.toCollection(HashSet::new));
+            Set<Instance.Address> expiring = new HashSet<>();
+            for (Instance one : listed) {
+                if (!CopyMark.isCopy(one) && one.ephemeral() && !one.healthy()) {
+                    expiring.add(one.address());
+                }
+            }
             writer.accepted().forEach(one -> expiring.remove(one.address()));
             List<Instance> replacing = new ArrayList<>();
             for (Instance copy : wanted) {

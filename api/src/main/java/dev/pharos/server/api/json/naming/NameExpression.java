@@ -48,7 +48,7 @@ public final class NameExpression implements Predicate<String> {
     public boolean test(String name) {
         return isLiteral
                 ? name.contains(expression)
-                : pattern.matcher(new CountedText(name, new int[1])).find();
+                : pattern.matcher(new CountedText(name)).find();
     }
 
     private FaultException refused(Phrase expected) {
@@ -60,17 +60,16 @@ public final class NameExpression implements Predicate<String> {
      * count exceeds a limit, because backtracking could take exponential time.
      */
     private final class CountedText implements CharSequence {
-        private final CharSequence name;
-        private final int[] reads;
+        private final String name;
+        private int reads;
 
-        CountedText(CharSequence name, int[] reads) {
+        CountedText(String name) {
             this.name = name;
-            this.reads = reads;
         }
 
         @Override
         public char charAt(int index) {
-            if (++reads[0] > READS_MAX) {
+            if (++reads > READS_MAX) {
                 throw refused(
                         new Phrase("a simpler expression, because this one is too slow to match"));
             }
@@ -84,12 +83,12 @@ public final class NameExpression implements Predicate<String> {
 
         @Override
         public CharSequence subSequence(int start, int end) {
-            return new CountedText(name.subSequence(start, end), reads);
+            return name.subSequence(start, end);
         }
 
         @Override
         public String toString() {
-            return name.toString();
+            return name;
         }
     }
 }
