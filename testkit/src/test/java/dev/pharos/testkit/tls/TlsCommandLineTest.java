@@ -62,6 +62,23 @@ final class TlsCommandLineTest {
                 .contains("not trusted", "--cacert FILE");
     }
 
+    @Test
+    void usesTheCertificatesToFindANodeWithoutAContextPath() {
+        NodeProcess atRoot =
+                NodeProcess.start(
+                        FOLDER.resolve("root"),
+                        "--set=server.ssl.certificate=" + server.chain(),
+                        "--set=server.ssl.certificate-private-key=" + server.key(),
+                        "--set=server.servlet.contextPath=/");
+        try {
+            String[] words = {"status", "--server", atRoot.address()};
+
+            assertThat(run(words, "--cacert", "" + server.chain()).text()).contains("NODE", "up");
+        } finally {
+            atRoot.close();
+        }
+    }
+
     private static Cli.Result run(String[] words, String... further) {
         String[] all = new String[words.length + further.length];
         System.arraycopy(words, 0, all, 0, words.length);

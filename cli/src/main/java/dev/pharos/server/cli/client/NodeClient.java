@@ -497,6 +497,7 @@ public final class NodeClient {
             return false;
         }
         NodeClient client = new NodeClient(other);
+        client.tls = tls;
         if (!client.find("/v1/console/health/liveness", Map.of()).isSuccess()) {
             return false;
         }
