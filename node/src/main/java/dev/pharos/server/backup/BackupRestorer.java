@@ -18,7 +18,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Restores a backup into the data folder of a stopped node. The backup is unpacked and checked in a
@@ -97,28 +96,22 @@ public final class BackupRestorer {
     }
 
     private static Optional<Path> moveAside(Path folder) throws IOException {
-        List<Path> old = contents(folder).stream().filter(BackupRestorer::isData).toList();
+        List<String> old =
+                FileUtils.names(folder).stream().filter(BackupRestorer::isData).sorted().toList();
         if (old.isEmpty()) {
             return Optional.empty();
         }
         Path aside = folder.resolve(ASIDE + TIME.format(LocalDateTime.now(ZoneId.systemDefault())));
         Files.createDirectory(aside);
-        for (Path each : old) {
-            Files.move(each, aside.resolve(each.getFileName()));
+        for (String name : old) {
+            Files.move(folder.resolve(name), aside.resolve(name));
         }
         FileUtils.sync(aside);
         FileUtils.sync(folder);
         return Optional.of(aside);
     }
 
-    private static boolean isData(Path entry) {
-        String name = entry.getFileName().toString();
+    private static boolean isData(String name) {
         return !STAYING.contains(name) && !name.startsWith(ASIDE);
-    }
-
-    private static List<Path> contents(Path folder) throws IOException {
-        try (Stream<Path> inside = Files.list(folder)) {
-            return inside.sorted().toList();
-        }
     }
 }

@@ -77,7 +77,7 @@ public final class StartCheck {
                 loaded,
                 settings.of(SettingKeys.STANDALONE)
                         ? Optional.empty()
-                        : Optional.of(ClusterRuntime.readSeedList(plan(settings))));
+                        : Optional.of(plan(settings).lists().read()));
     }
 
     /** Loads the settings for these start flags, without running the checks of {@link #require}. */
@@ -144,7 +144,7 @@ public final class StartCheck {
             return Optional.empty();
         }
         MembershipPlan plan = plan(settings);
-        SeedList list = ClusterRuntime.readSeedList(plan);
+        SeedList list = plan.lists().read();
         PeerBinding binding = PeerBinding.of(plan, list.seeds());
         return ListenPorts.taken(
                 binding.bind(),

@@ -154,9 +154,7 @@ public final class StartFindings {
 
     private void checkList(Settings settings) throws IOException, SettingException {
         StartCheck.takenPeerPort(settings).ifPresent(all::add);
-        all.addAll(
-                StartCheck.listMistakes(
-                        settings, ClusterRuntime.readSeedList(StartCheck.plan(settings))));
+        all.addAll(StartCheck.listMistakes(settings, StartCheck.plan(settings).lists().read()));
     }
 
     private Path state() {

@@ -13,8 +13,10 @@ import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.ldap.ServerOrder.Server;
 import dev.pharos.server.spi.PhrasedException;
+import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.tls.TrustFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -60,7 +62,10 @@ final class LdapServers {
         this.settings = settings;
         this.findings = findings;
         try {
-            this.tls = tls(settings);
+            Optional<TrustFile> trusted = settings.trusted();
+            SSLContext context =
+                    trusted.isPresent() ? trusted.get().context() : SSLContext.getDefault();
+            this.tls = context.getSocketFactory();
             for (String url : settings.urls()) {
                 urls.add(new LDAPURL(url));
             }
@@ -75,14 +80,6 @@ final class LdapServers {
                 findings.report(FindingKind.LDAP_IN_CLEAR.at(url.toString()));
             }
         }
-    }
-
-    private static SSLSocketFactory tls(LdapSettings.Servers settings)
-            throws IOException, GeneralSecurityException {
-        if (settings.trusted().isEmpty()) {
-            return SSLContext.getDefault().getSocketFactory();
-        }
-        return settings.trusted().get().socketFactory();
     }
 
     /**
@@ -207,10 +204,7 @@ final class LdapServers {
      * exceptions only repeat that message.
      */
     private static Phrase describe(LDAPException failure) {
-        Throwable cause = failure;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
+        Throwable cause = StageFailures.root(failure);
         String code = failure.getResultCode().getName();
         String message = Objects.requireNonNullElse(cause.getMessage(), code).strip();
         return ForeignText.of(

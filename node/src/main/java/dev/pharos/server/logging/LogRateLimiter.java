@@ -141,11 +141,6 @@ final class LogRateLimiter extends TurboFilter {
             }
         }
 
-        void removeAll(List<Runnable> reports) {
-            counts.forEach((kind, count) -> report(kind, count, reports));
-            counts.clear();
-        }
-
         boolean hasSuppressed() {
             return counts.values().stream().anyMatch(count -> count.suppressed > 0);
         }
@@ -246,18 +241,19 @@ final class LogRateLimiter extends TurboFilter {
             var _ =
                     loggers.getScheduledExecutorService()
                             .schedule(
-                                    this::reportExpired,
+                                    () -> reportExpired(0),
                                     equalLines.lengthNanos,
                                     TimeUnit.NANOSECONDS);
         }
     }
 
-    private void reportExpired() {
+    /** Reports the counters that have expired, or will expire within this time. */
+    private void reportExpired(long withinNanos) {
         List<Runnable> reports = new ArrayList<>();
         synchronized (this) {
-            long now = nanos.getAsLong();
-            equalLines.removeExpired(now, reports);
-            patterns.removeExpired(now, reports);
+            long until = nanos.getAsLong() + withinNanos;
+            equalLines.removeExpired(until, reports);
+            patterns.removeExpired(until, reports);
             isScheduled = false;
             if (equalLines.hasSuppressed() || patterns.hasSuppressed()) {
                 schedule();
@@ -268,11 +264,6 @@ final class LogRateLimiter extends TurboFilter {
 
     /** Logs the numbers of all lines that were suppressed and have not been reported yet. */
     void reportAll() {
-        List<Runnable> reports = new ArrayList<>();
-        synchronized (this) {
-            equalLines.removeAll(reports);
-            patterns.removeAll(reports);
-        }
-        reports.forEach(Runnable::run);
+        reportExpired(patterns.lengthNanos);
     }
 }

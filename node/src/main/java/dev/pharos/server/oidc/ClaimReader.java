@@ -37,7 +37,7 @@ record ClaimReader(OidcSettings settings, ProviderHttp http) {
         List<Map<String, Object>> sources =
                 Stream.concat(Stream.of(token.getClaims()), further.stream()).toList();
         String name =
-                Stream.of(settings.claims().user(), "preferred_username", "email")
+                Stream.of(settings.userClaim(), "preferred_username", "email")
                         .flatMap(claim -> values(sources, claim))
                         .map(Object::toString)
                         .filter(text -> !text.isBlank())
@@ -58,7 +58,7 @@ record ClaimReader(OidcSettings settings, ProviderHttp http) {
             http.withdraw(FindingKind.SSO_CLAIM_UNREADABLE);
         }
         // If the configured claim was found, a failed UserInfo request does not affect the roles.
-        boolean isCertain = values(sources, settings.claims().roles()).findAny().isPresent();
+        boolean isCertain = values(sources, settings.rolesClaim()).findAny().isPresent();
         return new IdentityProvider.Identity(
                 token.getIssuer(),
                 token.getSubject(),
@@ -82,7 +82,7 @@ record ClaimReader(OidcSettings settings, ProviderHttp http) {
 
     private List<String> roleClaims() {
         return List.of(
-                settings.claims().roles(),
+                settings.rolesClaim(),
                 "realm_access.roles",
                 "resource_access." + settings.clientId() + ".roles",
                 "groups",

@@ -14,13 +14,11 @@ public record OidcSettings(
         String clientId,
         String secret,
         String scope,
-        ClaimNames claims,
+        String userClaim,
+        String rolesClaim,
         Optional<TrustFile> trusted) {
     /** How many seconds the clocks of the provider and the node may differ. */
     static final int SKEW_SECONDS = 60;
-
-    /** The claims that contain the user name and the roles. */
-    public record ClaimNames(String user, String roles) {}
 
     /** Leaves out the secret, because this text may be written to the log file. */
     @Override

@@ -129,11 +129,7 @@ final class ProviderHttp {
             return new Phrase("the answer is larger than {size} KB").with("size", ANSWER_MAX_KB);
         }
         if (failure instanceof ConnectException && failure.getMessage() == null) {
-            Throwable root = failure;
-            while (root.getCause() != null) {
-                root = root.getCause();
-            }
-            return root instanceof UnresolvedAddressException
+            return StageFailures.root(failure) instanceof UnresolvedAddressException
                     ? new Phrase("the host name cannot be resolved")
                     : new Phrase("the connection was refused");
         }

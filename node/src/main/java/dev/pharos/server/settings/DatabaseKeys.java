@@ -1,8 +1,8 @@
 package dev.pharos.server.settings;
 
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.settings.DatabaseSettings.Address;
 import dev.pharos.server.spi.DatabaseUrls;
+import dev.pharos.server.storage.StorageSettings.Database;
 import dev.pharos.server.text.LookalikeCharacters;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -268,7 +268,7 @@ final class DatabaseKeys {
             return ofImage();
         }
         int count = count();
-        List<Address> addresses = new ArrayList<>();
+        List<Database> addresses = new ArrayList<>();
         for (int number = 0; number < count; number++) {
             addresses.add(address(number));
         }
@@ -303,7 +303,7 @@ final class DatabaseKeys {
         image.poolTimeout().ifPresent(timeout -> merged.put("connectionTimeout", timeout));
         merged.putAll(pool);
         return new DatabaseSettings(
-                image.urls().stream().map(url -> new Address(url, user, password)).toList(),
+                image.urls().stream().map(url -> new Database(url, user, password)).toList(),
                 merged);
     }
 
@@ -330,7 +330,7 @@ final class DatabaseKeys {
         return Integer.parseInt(text);
     }
 
-    private Address address(int number) throws SettingException {
+    private Database address(int number) throws SettingException {
         String name = URL + number;
         boolean isPostgresql = url(0).startsWith(POSTGRESQL_URL);
         String url = url(number);
@@ -358,7 +358,7 @@ final class DatabaseKeys {
             throw new SettingException(
                     name, scheme(url), new Phrase("the same kind of database as in db.url.0"));
         }
-        return new Address(
+        return new Database(
                 isPostgresql ? withSchema(url) : url, value(USER, number), value(PASSWORD, number));
     }
 

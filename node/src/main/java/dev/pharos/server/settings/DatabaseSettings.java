@@ -1,5 +1,6 @@
 package dev.pharos.server.settings;
 
+import dev.pharos.server.storage.StorageSettings.Database;
 import java.util.List;
 import java.util.Map;
 
@@ -10,14 +11,7 @@ import java.util.Map;
  * @param pool the properties of the connection pool, named without the prefix {@code
  *     db.pool.config.}
  */
-public record DatabaseSettings(List<Address> addresses, Map<String, String> pool) {
-    /** The URL of a database, with the user and the password for it. */
-    public record Address(String url, String user, String password) {
-        @Override
-        public String toString() {
-            return url; // Omits the password.
-        }
-    }
+public record DatabaseSettings(List<Database> addresses, Map<String, String> pool) {
 
     public DatabaseSettings {
         addresses = List.copyOf(addresses);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.settings.DatabaseSettings.Address;
 import dev.pharos.server.settings.SettingSource.Kind;
+import dev.pharos.server.storage.StorageSettings.Database;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ final class DatabaseSettingsTest {
         assertThat(read(file).ignored()).contains("db.num", "db.url.0");
         LoadedSettings cluster = read(file, "nacos.standalone", "false");
         assertThat(cluster.database().orElseThrow().addresses())
-                .containsExactly(new Address(URL, "root", "123456"));
+                .containsExactly(new Database(URL, "root", "123456"));
         assertThat(cluster.ignored()).isEmpty();
         assertThat(cluster.notes())
                 .containsExactly(
@@ -80,7 +80,7 @@ final class DatabaseSettingsTest {
                         "7");
 
         DatabaseSettings database = loaded.database().orElseThrow();
-        assertThat(database.addresses()).containsExactly(new Address(URL, "new", "kept"));
+        assertThat(database.addresses()).containsExactly(new Database(URL, "new", "kept"));
         assertThat(database.pool().values()).containsExactly("7");
         assertThat(loaded.ignored()).isEmpty();
         assertThat(loaded.givenSettings())
@@ -102,7 +102,7 @@ final class DatabaseSettingsTest {
                         List.of(new SettingSource(Phrase.of("here"), variables, Kind.ENVIRONMENT)));
 
         assertThat(loaded.database().orElseThrow().addresses())
-                .containsExactly(new Address(URL, "", ""));
+                .containsExactly(new Database(URL, "", ""));
         assertThat(loaded.findings()).isEmpty();
     }
 
@@ -125,7 +125,7 @@ final class DatabaseSettingsTest {
                         "org.postgresql.Driver");
 
         assertThat(read(file).database().orElseThrow().addresses())
-                .containsExactly(new Address(url, "", ""));
+                .containsExactly(new Database(url, "", ""));
         assertThat(read(file).ignored()).isEmpty();
         assertThat(read(file).findings()).isEmpty();
         assertThat(
@@ -133,7 +133,7 @@ final class DatabaseSettingsTest {
                                 .database()
                                 .orElseThrow()
                                 .addresses())
-                .containsExactly(new Address(url + "?currentSchema=%22team%22", "", ""));
+                .containsExactly(new Database(url + "?currentSchema=%22team%22", "", ""));
         assertThat(read(file, prefix + "url.0", URL).store())
                 .isInstanceOf(StoreChoice.Unusable.class);
         assertThatThrownBy(() -> read(file, "db.num", "2", "db.url.1", URL))
@@ -168,8 +168,8 @@ final class DatabaseSettingsTest {
                     .contains(
                             new DatabaseSettings(
                                     List.of(
-                                            new Address(URL, "one", "p"),
-                                            new Address(URL + "2", "two", "p")),
+                                            new Database(URL, "one", "p"),
+                                            new Database(URL + "2", "two", "p")),
                                     Map.of("maximumPoolSize", "7")));
         }
     }
@@ -187,7 +187,7 @@ final class DatabaseSettingsTest {
                                         Kind.ENVIRONMENT)));
 
         assertThat(loaded.database().orElseThrow().addresses())
-                .containsExactly(new Address(URL, "root", ""));
+                .containsExactly(new Database(URL, "root", ""));
     }
 
     @Test
@@ -296,7 +296,7 @@ final class DatabaseSettingsTest {
         assertThat(loaded.store()).isInstanceOf(StoreChoice.Implied.class);
         assertThat(loaded.database().orElseThrow().addresses())
                 .containsExactly(
-                        new Address("jdbc:mysql://db:3306/nacos?useSSL=false", "app", "${a:b}"));
+                        new Database("jdbc:mysql://db:3306/nacos?useSSL=false", "app", "${a:b}"));
         assertThat(loaded.ignored()).isEmpty();
         assertThat(loaded.givenSettings())
                 .extracting(GivenSetting::value)
@@ -361,6 +361,6 @@ final class DatabaseSettingsTest {
                                 "db.password[0]",
                                 "p"));
         assertThat(loaded.database().orElseThrow().addresses())
-                .containsExactly(new Address(URL, "u", "p"));
+                .containsExactly(new Database(URL, "u", "p"));
     }
 }

@@ -4,6 +4,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -17,6 +18,25 @@ import java.util.concurrent.TimeoutException;
  */
 public final class StageFailures {
     private StageFailures() {}
+
+    /** Completes {@code reply} with the result or the failure of a stage. */
+    public static <T> void relay(CompletionStage<T> stage, CompletableFuture<T> reply) {
+        var _ =
+                stage.whenComplete(
+                        (result, failure) -> {
+                            if (failure == null) {
+                                reply.complete(result);
+                            } else {
+                                reply.completeExceptionally(failure);
+                            }
+                        });
+    }
+
+    /** Returns the innermost cause of a failure, or the failure itself if it has no cause. */
+    public static Throwable root(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return cause == null ? failure : root(cause);
+    }
 
     /** Returns the original exception. */
     public static Throwable cause(Throwable failure) {

@@ -42,7 +42,7 @@ public interface DatabaseStore extends CatchUpStatus, AutoCloseable {
             CommitHandler handler,
             ConfigReplica replica,
             CommandCodec codec,
-            Optional<LocalCopy> copy,
+            LocalCopy copy,
             Findings findings,
             ClusterStore cluster) {}
 

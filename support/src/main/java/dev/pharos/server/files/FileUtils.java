@@ -64,11 +64,13 @@ public final class FileUtils {
 
     /** Returns whether the folder exists and is not empty. */
     public static boolean hasFiles(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return false;
-        }
+        return Files.isDirectory(folder) && !names(folder).isEmpty();
+    }
+
+    /** Returns the names of the files and folders in a folder, in no particular order. */
+    public static List<String> names(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.findAny().isPresent();
+            return files.map(file -> file.getFileName().toString()).toList();
         }
     }
 }

@@ -13,16 +13,12 @@ public record Meters(
         Counters probes,
         Counters dns,
         PeerMeter peers) {
+
     /**
-     * Creates the metrics for a standalone node.
+     * Creates the metrics.
      *
      * @param context the context path, which is removed from HTTP paths in labels
      */
-    public static Meters of(String context) {
-        return of(context, new PeerMeter());
-    }
-
-    /** Creates the metrics for a node in a cluster. */
     public static Meters of(String context, PeerMeter peers) {
         return new Meters(
                 LogMeter.fresh(),

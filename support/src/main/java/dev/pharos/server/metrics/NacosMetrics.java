@@ -1,6 +1,10 @@
 package dev.pharos.server.metrics;
 
 import dev.pharos.server.metrics.MetricFamilies.Family;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
+import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.link.LinkStatus;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -34,7 +38,7 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         requests(all);
         histograms(all);
         state(all, now);
-        nodes(all, now.nodes());
+        nodes(all, now.cluster().nodes());
         now.links().forEach((name, status) -> link(all, name, status));
         return all.snapshots();
     }
@@ -47,7 +51,7 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         monitor.set(config("longPolling"), now.config().longPolls());
         monitor.set(config("configCount"), now.config().configs());
 
-        boolean leads = now.nodes().stream().anyMatch(n -> n.isSelf() && n.role().equals("LEADER"));
+        boolean leads = role(now.cluster().ownNode()) == RaftRole.LEADER;
         monitor.set(naming("leaderStatus"), leads ? 1 : 0);
         monitor.set(naming("mysqlHealthCheck"), meters.probes().count("MYSQL"));
         monitor.set(naming("httpHealthCheck"), meters.probes().count("HTTP"));
@@ -56,7 +60,7 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         // Older Nacos dashboards use this name.
         monitor.set(naming("domCount"), now.naming().services());
         monitor.set(naming("ipCount"), now.naming().instances());
-        monitor.set(naming("subscriberCount"), now.naming().subscriptions().all());
+        monitor.set(naming("subscriberCount"), now.naming().subscriptions());
 
         HistogramValues pushes = meters.push().services().snapshot();
         long arrived = pushes.count();
@@ -77,8 +81,8 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
                 all.gauge(
                         "nacos_naming_subscriber",
                         "Service subscriptions by client protocol version");
-        subscribers.set(v1, now.subscriptions().udp());
-        subscribers.set(v2, now.subscriptions().all() - now.subscriptions().udp());
+        subscribers.set(v1, now.udpSubscriptions());
+        subscribers.set(v2, now.subscriptions() - now.udpSubscriptions());
         Family<Number> publishers =
                 all.gauge(
                         "nacos_naming_publisher",
@@ -141,8 +145,8 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         all.gauge("pharos_revision", "Revision of the latest configuration change")
                 .set(Labels.EMPTY, now.config().revision());
         all.gauge("pharos_writable", "1 if this node accepts all writes of persistent data")
-                .set(Labels.EMPTY, now.health().isWritable() ? 1 : 0);
-        List<String> codes = now.health().findings();
+                .set(Labels.EMPTY, now.isWritable() ? 1 : 0);
+        List<String> codes = now.findings();
         for (String code : Set.copyOf(codes)) {
             all.gauge("pharos_findings", "Number of current problems (findings), by problem code")
                     .set(Labels.of("code", code), Collections.frequency(codes, code));
@@ -156,30 +160,38 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         }
     }
 
-    private static void nodes(MetricFamilies all, List<NodeGauges.Node> nodes) {
-        double newest =
+    private static void nodes(MetricFamilies all, List<ClusterView.Node> nodes) {
+        long newest =
                 nodes.stream()
-                        .mapToDouble(NodeGauges.Node::applied)
-                        .filter(applied -> !Double.isNaN(applied))
+                        .flatMap(node -> node.status().stream())
+                        .mapToLong(RaftStatus::applied)
                         .max()
                         .orElse(0);
-        for (NodeGauges.Node node : nodes) {
-            Labels labels = Labels.of("node", node.address());
+        for (ClusterView.Node node : nodes) {
+            Labels labels = Labels.of("node", node.address().toString());
             all.gauge("pharos_node_up", "1 if the node is reachable")
-                    .set(labels, node.isUp() ? 1 : 0);
+                    .set(labels, node.liveness() == PeerLiveness.UP ? 1 : 0);
             all.gauge(
                             "pharos_node_role",
                             "Always 1. The label 'role' shows the current Raft role of the node, or"
                                     + " UNKNOWN")
-                    .set(labels.add("role", node.role()), 1);
+                    .set(labels.add("role", role(node).name()), 1);
             all.gauge("pharos_node_term", "Last known Raft term of the node")
-                    .set(labels, node.term());
+                    .set(labels, node.status().map(its -> (double) its.term()).orElse(Double.NaN));
             all.gauge(
                             "pharos_node_lag_entries",
                             "Number of Raft log entries that the node has not applied yet, as last"
                                     + " reported")
-                    .set(labels, newest - node.applied());
+                    .set(
+                            labels,
+                            node.status()
+                                    .map(its -> (double) newest - its.applied())
+                                    .orElse(Double.NaN));
         }
+    }
+
+    private static RaftRole role(ClusterView.Node node) {
+        return node.status().map(RaftStatus::role).orElse(RaftRole.UNKNOWN);
     }
 
     private static void link(MetricFamilies all, String name, LinkStatus link) {

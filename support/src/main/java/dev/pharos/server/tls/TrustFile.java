@@ -10,7 +10,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
 
 /**
  * A PEM file or key store with trusted certificates. Certificates that are signed by them are
@@ -46,11 +45,6 @@ public record TrustFile(NamedFile file, String password) {
             throw file.refused(new Phrase("the key store contains no certificate"));
         }
         return trusted;
-    }
-
-    /** Returns a factory for client sockets that trust only the certificates in this file. */
-    public SSLSocketFactory socketFactory() throws IOException {
-        return context().getSocketFactory();
     }
 
     /** Returns a context for clients that trust only the certificates in this file. */

@@ -3,8 +3,17 @@ package dev.pharos.server.metrics;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
+import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.cluster.RaftRole;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -12,26 +21,28 @@ import org.junit.jupiter.api.Test;
 final class PrometheusPageTest {
     private static final NodeGauges CENSUS =
             new NodeGauges(
-                    new NodeGauges.Naming(3, 5, new NodeGauges.Subscriptions(7, 2), 11, 13),
+                    new NodeGauges.Naming(3, 5, 7, 2, 11, 13),
                     new NodeGauges.Config(17, 19, 23),
                     29,
-                    List.of(
-                            new NodeGauges.Node("10.0.0.1:8848", true, true, "FOLLOWER", 7, 90),
-                            new NodeGauges.Node("10.0.0.2:8848", false, true, "LEADER", 7, 100),
-                            new NodeGauges.Node("10.0.0.3:8848", false, false, "UNKNOWN", 6, 60),
-                            new NodeGauges.Node(
-                                    "10.0.0.4:8848",
-                                    false,
-                                    false,
-                                    "UNKNOWN",
-                                    Double.NaN,
-                                    Double.NaN)),
+                    new ClusterView.Cluster(
+                            new NodeId("10.0.0.1"),
+                            false,
+                            Optional.empty(),
+                            List.of(
+                                    node("10.0.0.1", PeerLiveness.UP)
+                                            .withStatus(status(RaftRole.FOLLOWER, 7, 90)),
+                                    node("10.0.0.2", PeerLiveness.UP)
+                                            .withStatus(status(RaftRole.LEADER, 7, 100)),
+                                    node("10.0.0.3", PeerLiveness.DOWN)
+                                            .withStatus(status(RaftRole.UNKNOWN, 6, 60)),
+                                    node("10.0.0.4", PeerLiveness.UNKNOWN)),
+                            Optional.empty()),
                     List.of(new NodeGauges.Memory("config", 40, 50)),
-                    new NodeGauges.Health(
-                            false, List.of("entry-refused", "no-majority", "entry-refused")),
+                    false,
+                    List.of("entry-refused", "no-majority", "entry-refused"),
                     Map.of());
 
-    private final Meters meters = Meters.of("/nacos");
+    private final Meters meters = Meters.of("/nacos", new PeerMeter());
     private final PrometheusPage page = new PrometheusPage(meters, () -> CENSUS);
 
     @AfterEach
@@ -235,6 +246,29 @@ final class PrometheusPageTest {
                         "\nprocess_cpu_usage ",
                         "\nsystem_load_average_1m ",
                         "\nprocess_uptime_seconds ");
+    }
+
+    private static ClusterView.Node node(String host, PeerLiveness liveness) {
+        return new ClusterView.Node(
+                new NodeAddress(host, 8848),
+                Optional.of(new NodeId(host)),
+                9848,
+                7848,
+                liveness,
+                Duration.ZERO,
+                Phrase.EMPTY,
+                Optional.empty());
+    }
+
+    private static RaftStatus status(RaftRole role, long term, long applied) {
+        return new RaftStatus(
+                role,
+                term,
+                Optional.empty(),
+                Optional.empty(),
+                applied,
+                Duration.ZERO,
+                Duration.ZERO);
     }
 
     private String text() {

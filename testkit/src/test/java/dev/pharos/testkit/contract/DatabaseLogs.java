@@ -18,12 +18,12 @@ import dev.pharos.server.storage.factory.Databases;
 import dev.pharos.testkit.database.DatabaseKind;
 import dev.pharos.testkit.database.DatabaseServer;
 import dev.pharos.testkit.database.NacosDatabase;
+import dev.pharos.testkit.database.NoLocalCopy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -45,7 +45,7 @@ public final class DatabaseLogs {
                                 handler,
                                 new NoState(),
                                 new ChangeLogCodec(),
-                                Optional.empty(),
+                                new NoLocalCopy(),
                                 new FindingRegistry(),
                                 ClusterStore.STANDALONE));
         CommandLog services =

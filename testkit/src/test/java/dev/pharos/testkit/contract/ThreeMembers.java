@@ -6,6 +6,7 @@ import dev.pharos.server.cluster.membership.ClusterMembership;
 import dev.pharos.server.cluster.membership.ClusterStateFile;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.member.ClusterAccess;
+import dev.pharos.server.cluster.seed.SeedListReader;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
@@ -13,6 +14,7 @@ import dev.pharos.server.cluster.transport.PeerSettings;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.log.StateMemoryLimits;
 import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -76,14 +78,14 @@ final class ThreeMembers implements AutoCloseable {
                         address(place).port() + PORT_OFFSET);
         PeerConnections connections = InProcessPeers.open(runtime, links(self.peerPort()), self);
         SeedListWatcher seedWatcher =
-                SeedListWatcher.open(
+                new SeedListWatcher(
                         runtime,
-                        new SeedListWatcher.Settings(
-                                new SeedListWatcher.Location.InKey(Phrase.of("test"), list()),
+                        new SeedListReader(
+                                new SeedListReader.InKey(Phrase.of("test"), list()),
                                 1,
                                 0,
-                                Optional.empty()),
-                        _ -> List.of());
+                                Optional.empty(),
+                                _ -> List.of()));
         ClusterStateFile stateFile = ClusterStateFile.open(home.resolve("cluster"));
         ClusterMembership membership =
                 new ClusterMembership(
@@ -94,7 +96,8 @@ final class ThreeMembers implements AutoCloseable {
                                 seedWatcher,
                                 stateFile,
                                 () -> {},
-                                ClusterMembership.Memory.UNLIMITED),
+                                new ClusterMembership.Memory(
+                                        StateMemoryLimits.NONE, StateMemoryLimits.NONE)),
                         ClusterMembership.Timing.standard(PORT_OFFSET));
         RaftLog log =
                 RaftLogs.member(

@@ -78,7 +78,7 @@ final class StorageNode implements AutoCloseable {
                                 handler,
                                 configs,
                                 new ChangeLogCodec(),
-                                copy,
+                                copy.orElseGet(NoLocalCopy::new),
                                 findings,
                                 ClusterStore.STANDALONE));
         configs.setCatchUpStatus(log);

@@ -1,12 +1,10 @@
 package dev.pharos.server.cluster.agreement;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.pharos.server.files.Sha256;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPairGenerator;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.spec.NamedParameterSpec;
 import java.security.spec.XECPublicKeySpec;
@@ -92,19 +90,11 @@ final class BlindingKey {
      */
     private static BigInteger pointOf(String secret) {
         for (int attempt = 0; ; attempt++) {
-            BigInteger u = new BigInteger(1, sha256(attempt + ":" + secret)).mod(PRIME);
+            BigInteger u = new BigInteger(1, Sha256.of(attempt + ":" + secret)).mod(PRIME);
             BigInteger square = u.pow(3).add(CURVE_A.multiply(u.pow(2))).add(u);
             if (square.modPow(PRIME.shiftRight(1), PRIME).equals(BigInteger.ONE)) {
                 return u;
             }
-        }
-    }
-
-    private static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime does not support SHA-256", e);
         }
     }
 }

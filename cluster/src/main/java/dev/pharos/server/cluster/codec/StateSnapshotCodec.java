@@ -19,6 +19,7 @@ import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.NamingState.Snapshot.DurableService;
 import dev.pharos.server.cluster.codec.SubjectCodec.Parts;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -104,6 +105,18 @@ public final class StateSnapshotCodec {
         if (snapshot.views().containsKey(codec.subject())) {
             codec.writeParts(snapshot.of(codec.subject()), parts);
         }
+    }
+
+    /**
+     * Reads a file whose parts are a snapshot.
+     *
+     * @throws IOException if the file is invalid. Its one-line message names the file, the position
+     *     and the problem.
+     */
+    public static StateSnapshot read(ChecksummedFile file, Subjects subjects) throws IOException {
+        SnapshotBuilder builder = new SnapshotBuilder(subjects);
+        file.read(builder::add);
+        return builder.snapshot();
     }
 
     /** Builds a snapshot from its parts. */

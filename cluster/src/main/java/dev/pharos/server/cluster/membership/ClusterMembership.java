@@ -145,10 +145,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
      * @param own the limits of this node
      * @param assumed the limits to assume for a node that does not report its limits
      */
-    public record Memory(StateMemoryLimits own, StateMemoryLimits assumed) {
-        public static final Memory UNLIMITED =
-                new Memory(StateMemoryLimits.NONE, StateMemoryLimits.NONE);
-    }
+    public record Memory(StateMemoryLimits own, StateMemoryLimits assumed) {}
 
     /** Code that runs before this node founds a cluster. */
     public interface FoundingHook {

@@ -9,7 +9,6 @@ import dev.pharos.server.cluster.report.NodeReport;
 import dev.pharos.server.cluster.report.SeedStatus;
 import dev.pharos.server.cluster.seed.SeedList;
 import dev.pharos.server.cluster.seed.SeedListReader;
-import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ListPreview;
 import dev.pharos.server.spi.cluster.ListPreview.Change;
@@ -35,7 +34,7 @@ record ListCheck(
         ClusterObservation observation,
         Membership membership,
         ClusterMembership.Timing timing,
-        SeedListWatcher.Resolver resolver) {
+        SeedListReader.Resolver resolver) {
     /**
      * The maximum number of entries in a previewed node list. There is a limit because each entry
      * may cost a DNS query.
@@ -61,13 +60,7 @@ record ListCheck(
         if (entries > ENTRIES_MAX) {
             throw FaultException.tooLarge(new Phrase("nodes"), entries, ENTRIES_MAX);
         }
-        return new SeedListReader(
-                new SeedListWatcher.Settings(
-                        new SeedListWatcher.Location.InKey(new Phrase("the list"), text),
-                        own.settings().standardPort(),
-                        own.settings().size(),
-                        own.settings().ownHost()),
-                own.resolver());
+        return own.at(new SeedListReader.InKey(new Phrase("the list"), text));
     }
 
     ListPreview preview(SeedListReader reader) {

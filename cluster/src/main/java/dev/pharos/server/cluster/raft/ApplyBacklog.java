@@ -38,20 +38,6 @@ final class ApplyBacklog {
         return CompletableFuture.allOf(applying.toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Completes {@code reply} when all commands added so far are applied. */
-    void completeWhenApplied(CompletableFuture<Void> reply) {
-        var _ =
-                allApplied()
-                        .whenComplete(
-                                (_, failure) -> {
-                                    if (failure == null) {
-                                        reply.complete(null);
-                                    } else {
-                                        reply.completeExceptionally(failure);
-                                    }
-                                });
-    }
-
     private synchronized @Nullable CompletableFuture<?> oldestAboveLimit(int more) {
         removeApplied();
         return applying.size() + more <= CommitHandler.APPLYING_MAX ? null : applying.element();

@@ -20,12 +20,8 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.CommandBatch;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.codec.StringPool;
-import dev.pharos.server.cluster.codec.Subjects;
-import dev.pharos.server.cluster.raft.member.LeaderTracker;
 import dev.pharos.server.cluster.raft.proposal.ProposalBatch;
-import dev.pharos.server.cluster.raft.proposal.ProposalQueue;
 import dev.pharos.server.cluster.raft.snapshot.DurableSnapshotWriter;
-import dev.pharos.server.cluster.raft.storage.AppliedIndexFile;
 import dev.pharos.server.spi.log.CommitHandler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -54,12 +50,7 @@ final class CommandStateMachine extends StateMachineAdapter {
     private static final int GROUP_MAX = CommitHandler.APPLYING_MAX / 4;
 
     private final CommitHandler handler;
-    private final Subjects subjects;
-    private final ApplyBacklog backlog;
-    private final SnapshotScheduler snapshots;
-    private final AppliedIndexFile appliedIndex;
-    private final LeaderTracker leaderTracker;
-    private final ProposalQueue proposals;
+
     private final RaftLog log;
     private final StringPool strings = new StringPool();
 
@@ -72,21 +63,8 @@ final class CommandStateMachine extends StateMachineAdapter {
     /** The index of the last entry that JRaft has passed to {@link #onApply}. */
     private long delivered;
 
-    CommandStateMachine(
-            RaftLog.Dependencies dependencies,
-            ApplyBacklog backlog,
-            SnapshotScheduler snapshots,
-            AppliedIndexFile appliedIndex,
-            LeaderTracker leaderTracker,
-            ProposalQueue proposals,
-            RaftLog log) {
-        this.handler = dependencies.handler();
-        this.subjects = dependencies.subjects();
-        this.backlog = backlog;
-        this.snapshots = snapshots;
-        this.appliedIndex = appliedIndex;
-        this.leaderTracker = leaderTracker;
-        this.proposals = proposals;
+    CommandStateMachine(CommitHandler handler, RaftLog log) {
+        this.handler = handler;
         this.log = log;
     }
 
@@ -95,7 +73,8 @@ final class CommandStateMachine extends StateMachineAdapter {
         try {
             while (entries.hasNext()) {
                 delivered = entries.getIndex();
-                if (delivered > snapshots.lastIndex()) { // Skip entries that replay() has applied.
+                if (delivered
+                        > log.snapshots.lastIndex()) { // Skip entries that replay() has applied.
                     apply(delivered, entries.getData(), entries.done());
                 }
                 entries.next();
@@ -120,11 +99,11 @@ final class CommandStateMachine extends StateMachineAdapter {
      */
     void replay(LogStorage storage) {
         try {
-            OptionalLong before = appliedIndex.before();
+            OptionalLong before = log.appliedIndex.before();
             if (before.isEmpty()) {
                 return;
             }
-            LogEntry entry = storage.getEntry(snapshots.lastIndex() + 1);
+            LogEntry entry = storage.getEntry(log.snapshots.lastIndex() + 1);
             while (entry != null && entry.getId().getIndex() <= before.getAsLong()) {
                 long index = entry.getId().getIndex();
                 if (entry.getType() == EntryType.ENTRY_TYPE_DATA) {
@@ -133,9 +112,9 @@ final class CommandStateMachine extends StateMachineAdapter {
                 }
                 entry = storage.getEntry(index + 1);
             }
-            backlog.allApplied().join();
-            if (snapshots.lastIndex() >= before.getAsLong()) {
-                appliedIndex.setRestored();
+            log.backlog.allApplied().join();
+            if (log.snapshots.lastIndex() >= before.getAsLong()) {
+                log.appliedIndex.setRestored();
             }
         } catch (Throwable failure) { // Any failure stops this member, as in onApply.
             log.broken(new Phrase("the log cannot be replayed"), failure);
@@ -147,20 +126,20 @@ final class CommandStateMachine extends StateMachineAdapter {
      * leader.
      */
     private void apply(long index, ByteBuffer bytes, @Nullable Closure done) {
-        CommandBatch batch = CommandBatchCodec.batch(bytes, strings, subjects);
-        Optional<ProposalBatch> own = proposals.arrived(batch.proposal());
-        appliedIndex.recordIndex(index);
+        CommandBatch batch = CommandBatchCodec.batch(bytes, strings, log.subjects);
+        Optional<ProposalBatch> own = log.proposals.arrived(batch.proposal());
+        log.appliedIndex.recordIndex(index);
         for (int from = 0; from < batch.commands().size(); from += GROUP_MAX) {
             int first = from;
             int end = Math.min(first + GROUP_MAX, batch.commands().size());
-            backlog.awaitRoom(end - first);
+            log.backlog.awaitRoom(end - first);
             handler.batch(() -> apply(batch.commands(), first, end, own));
         }
         own.ifPresent(ProposalBatch::applied);
         if (done != null) {
             done.run(Status.OK());
         }
-        snapshots.countEntry(index, bytes.remaining());
+        log.snapshots.countEntry(index, bytes.remaining());
     }
 
     private void apply(List<Command<?>> commands, int first, int end, Optional<ProposalBatch> own) {
@@ -175,7 +154,7 @@ final class CommandStateMachine extends StateMachineAdapter {
 
     private void follow(CompletionStage<?> application) {
         CompletableFuture<?> applied = application.toCompletableFuture();
-        backlog.add(applied);
+        log.backlog.add(applied);
         var _ =
                 applied.exceptionally(
                         failure -> {
@@ -194,16 +173,16 @@ final class CommandStateMachine extends StateMachineAdapter {
             done.run(new Status(RaftError.ECANCELED, "the log is being replayed"));
             return;
         }
-        snapshots.save(backlog.allApplied(), (DurableSnapshotWriter) writer, done);
+        log.snapshots.save(log.backlog.allApplied(), (DurableSnapshotWriter) writer, done);
     }
 
     @Override
     public boolean onSnapshotLoad(SnapshotReader reader) {
         try {
-            backlog.allApplied().join();
-            snapshots.load(reader);
+            log.backlog.allApplied().join();
+            log.snapshots.load(reader);
             replayedIndex = 0;
-            proposals.snapshotInstalled();
+            log.proposals.snapshotInstalled();
             return true;
         } catch (IOException e) {
             log.unreadable(Phrase.messageOf(e));
@@ -218,7 +197,7 @@ final class CommandStateMachine extends StateMachineAdapter {
 
     @Override
     public void onShutdown() {
-        appliedIndex.close();
+        log.appliedIndex.close();
     }
 
     @Override
@@ -229,23 +208,23 @@ final class CommandStateMachine extends StateMachineAdapter {
     @Override
     public void onLeaderStop(Status status) {
         reportTimeout(status);
-        leaderTracker.stepDown(String.valueOf(status.getErrorMsg()));
+        log.leaderTracker.stepDown(String.valueOf(status.getErrorMsg()));
     }
 
     @Override
     public void onStartFollowing(LeaderChangeContext change) {
-        leaderTracker.follows(new NodeId(change.getLeaderId().getIp()), change.getTerm());
+        log.leaderTracker.follows(new NodeId(change.getLeaderId().getIp()), change.getTerm());
     }
 
     @Override
     public void onStopFollowing(LeaderChangeContext change) {
         reportTimeout(change.getStatus());
-        leaderTracker.clearLeader(String.valueOf(change.getStatus().getErrorMsg()));
+        log.leaderTracker.clearLeader(String.valueOf(change.getStatus().getErrorMsg()));
     }
 
     private void reportTimeout(Status status) {
         if (isHeartbeatTimeout(status)) {
-            leaderTracker.timedOut();
+            log.leaderTracker.timedOut();
         }
     }
 
@@ -260,7 +239,7 @@ final class CommandStateMachine extends StateMachineAdapter {
 
     @Override
     public void onConfigurationCommitted(Configuration members) {
-        leaderTracker.members(
+        log.leaderTracker.members(
                 members.listPeers().stream().map(peer -> new NodeId(peer.getIp())).toList());
     }
 

@@ -14,7 +14,6 @@ import dev.pharos.server.metrics.Histogram;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -48,8 +47,7 @@ public final class InitialState {
      */
     public static void write(Path folder, String self, StateWriter state) throws IOException {
         RaftMember.prepareLibrary();
-        RaftMemberSettings settings =
-                new RaftMemberSettings(self, List.of(self), folder, Duration.ZERO, Duration.ZERO);
+        RaftMemberSettings settings = RaftMemberSettings.stopped(self, folder);
         VoteStorage.create(FileDisk.at(folder, Histogram.ofTimes()));
         DurableSnapshotStorage snapshots =
                 new DurableSnapshotStorage(

@@ -3,12 +3,9 @@ package dev.pharos.server.cluster.raft;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
-import dev.pharos.server.cluster.raft.member.LeaderTracker;
 import dev.pharos.server.cluster.raft.member.RaftMember;
-import dev.pharos.server.cluster.raft.proposal.WriteAvailability;
 import dev.pharos.server.cluster.raft.rpc.LibraryNode;
 import dev.pharos.server.cluster.raft.rpc.PeerRaftTransport;
-import dev.pharos.server.metrics.WriteTimer;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.MemberHealth;
 import java.time.Duration;
@@ -39,7 +36,7 @@ final class MemberMonitor implements MemberHealth {
 
     private final NodeRuntime runtime;
     private final String name;
-    private final Sources sources;
+    private final PeerRaftTransport transport;
     private final RaftLog log;
     private final SlowDiskDetector disk = new SlowDiskDetector();
     private final LagDetector progress = new LagDetector();
@@ -48,34 +45,25 @@ final class MemberMonitor implements MemberHealth {
     private volatile long sampledMillis = Long.MAX_VALUE;
     private volatile boolean isUnconfirmed;
 
-    /** The components that are sampled. */
-    record Sources(
-            WriteAvailability availability,
-            DiskSpaceGuard diskGuard,
-            WriteTimer writes,
-            LeaderTracker leaderTracker,
-            PeerRaftTransport transport) {}
-
-    MemberMonitor(NodeRuntime runtime, String name, Sources sources, RaftLog log) {
-        this.runtime = runtime;
-        this.name = name;
-        this.sources = sources;
+    MemberMonitor(RaftLog log, String name, PeerRaftTransport transport) {
+        this.runtime = log.runtime;
         this.log = log;
+        this.name = name;
+        this.transport = transport;
     }
 
     /** Starts to take samples, and continues until the log is stopped. */
     void start(RaftMember member) {
-        sources.leaderTracker.onChange(this::confirm);
+        log.leaderTracker.onChange(this::confirm);
         runtime.tasks().execute(() -> sample(member));
     }
 
     private void sample(RaftMember member) {
-        sources.diskGuard.checkSpace();
-        disk.sample(sources.writes.latest());
+        log.diskGuard.checkSpace();
+        disk.sample(log.writes.latest());
         boolean lagged = progress.isLagging();
         LibraryNode.Progress now = member.lastProgress();
-        progress.sample(
-                now.applied(), Math.max(now.committed(), sources.transport.leaderCommitted()));
+        progress.sample(now.applied(), Math.max(now.committed(), transport.leaderCommitted()));
         if (lagged != progress.isLagging()) {
             LOG.info(
                     "{} applied={}",
@@ -84,14 +72,14 @@ final class MemberMonitor implements MemberHealth {
                             : "this node is lagging behind the Raft log",
                     progress.applied());
         }
-        boolean hasLeader = sources.leaderTracker.leaderIn(member.term()).isPresent();
+        boolean hasLeader = log.leaderTracker.leaderIn(member.term()).isPresent();
         leaderlessSamples = hasLeader ? 0 : leaderlessSamples + 1;
         if (leaderlessSamples >= ELECTION_SAMPLES || hasStoodStill()) {
             isUnconfirmed = true;
         }
         sampledMillis = runtime.steadyMillis();
         confirm();
-        if (!sources.availability.isEnded()) {
+        if (!log.availability.isEnded()) {
             runtime.afterAbout(INTERVAL, runtime.tasks(), () -> sample(member));
         }
     }
@@ -106,7 +94,7 @@ final class MemberMonitor implements MemberHealth {
      */
     private void confirm() {
         if (isUnconfirmed
-                && sources.leaderTracker.leader().isPresent()
+                && log.leaderTracker.leader().isPresent()
                 && isConfirming.compareAndSet(false, true)) {
             var _ =
                     log.barrier()
@@ -122,7 +110,7 @@ final class MemberMonitor implements MemberHealth {
 
     @Override
     public Optional<Fault> diskTrouble() {
-        return Optional.ofNullable(sources.availability.refusal())
+        return Optional.ofNullable(log.availability.refusal())
                 .or(() -> disk.slowWrite().map(this::slowDisk));
     }
 
@@ -140,14 +128,14 @@ final class MemberMonitor implements MemberHealth {
 
     @Override
     public Optional<Fault> lag() {
-        Fault refusal = sources.availability.refusal();
-        if (refusal != null && sources.transport.leaderCommitted() > progress.applied()) {
+        Fault refusal = log.availability.refusal();
+        if (refusal != null && transport.leaderCommitted() > progress.applied()) {
             return Optional.of(refusal);
         }
         // A member that reports lag is taken out of service. Without a leader it cannot catch up,
         // but it can still serve ephemeral instances. So report lag only while there is a leader.
         return hangingDisk()
-                .or(() -> catchUp().filter(_ -> hearsLeader() || sources.leaderTracker.leads()));
+                .or(() -> catchUp().filter(_ -> hearsLeader() || log.leaderTracker.leads()));
     }
 
     /**
@@ -178,8 +166,7 @@ final class MemberMonitor implements MemberHealth {
     }
 
     private boolean hearsLeader() {
-        return runtime.steadyMillis() - sources.transport.heardMillis()
-                < NoLeaderReason.ELECTION_MILLIS;
+        return runtime.steadyMillis() - transport.heardMillis() < NoLeaderReason.ELECTION_MILLIS;
     }
 
     @Override

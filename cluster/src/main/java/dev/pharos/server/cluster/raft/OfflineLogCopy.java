@@ -28,7 +28,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -40,7 +39,6 @@ import java.util.stream.Stream;
  * copy becomes the leader immediately. The member's own folder is not changed.
  */
 public final class OfflineLogCopy {
-    private static final SegmentLogSettings SEGMENTS = new SegmentLogSettings(16 << 20);
 
     private final RaftMemberSettings settings;
     private final Disk disk;
@@ -62,17 +60,13 @@ public final class OfflineLogCopy {
     public static long write(Path member, Path copy, String self, boolean whole)
             throws IOException {
         RaftMember.prepareLibrary();
-        RaftMemberSettings settings = settings(member, self);
+        RaftMemberSettings settings = RaftMemberSettings.stopped(self, member);
         if (!settings.hasData()) {
             throw new PhrasedException(
                     new Phrase("{folder} has no cluster data yet").with("folder", member));
         }
         copy(settings, copy);
-        return new OfflineLogCopy(settings(copy, self)).truncate(whole);
-    }
-
-    private static RaftMemberSettings settings(Path folder, String self) {
-        return new RaftMemberSettings(self, List.of(self), folder, Duration.ZERO, Duration.ZERO);
+        return new OfflineLogCopy(RaftMemberSettings.stopped(self, copy)).truncate(whole);
     }
 
     /**
@@ -100,7 +94,11 @@ public final class OfflineLogCopy {
         var listener = new VoteStorage.Listener(DiskSpaceListener.NONE, _ -> {}, new WriteTimer());
         long term = VoteStorage.open(disk, listener).getTerm();
         try (SegmentLog log =
-                SegmentLog.open(settings.log(), SEGMENTS, Histogram.ofTimes(), (_, _) -> {})) {
+                SegmentLog.open(
+                        settings.log(),
+                        SegmentLogSettings.STANDARD,
+                        Histogram.ofTimes(),
+                        (_, _) -> {})) {
             long last = log.lastIndex();
             long known = whole ? last : Math.min(lastServedIndex(), last);
             long end = Math.max(snapshot(log), known);

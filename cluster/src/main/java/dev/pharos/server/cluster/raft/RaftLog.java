@@ -83,20 +83,20 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
-    private final NodeRuntime runtime;
+    final NodeRuntime runtime;
     private final RaftSettings settings;
-    private final Subjects subjects;
+    final Subjects subjects;
     private final Executor loop;
-    private final ApplyBacklog backlog = new ApplyBacklog();
-    private final WriteAvailability availability;
+    final ApplyBacklog backlog = new ApplyBacklog();
+    final WriteAvailability availability;
     private final NodeId self;
-    private final LeaderTracker leaderTracker;
+    final LeaderTracker leaderTracker;
     private final ReadIndexBarrier readBarrier;
-    private final SnapshotScheduler snapshots;
-    private final ProposalQueue proposals;
-    private final DiskSpaceGuard diskGuard;
-    private final WriteTimer writes;
-    private final AppliedIndexFile appliedIndex;
+    final SnapshotScheduler snapshots;
+    final ProposalQueue proposals;
+    final DiskSpaceGuard diskGuard;
+    final WriteTimer writes;
+    final AppliedIndexFile appliedIndex;
     private final Optional<ClusterParts> clusterParts;
     private final Optional<MemberMonitor> monitor;
     private final LogStorage storage;
@@ -165,7 +165,9 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                         WatchedFolder.of(home, dependencies.meter()),
                         proposals::run);
         this.writes = dependencies.meter().writes();
-        this.monitor = clusterParts.map(all -> createMonitor(name.orElseThrow(), all.transport()));
+        this.monitor =
+                clusterParts.map(
+                        all -> new MemberMonitor(this, name.orElseThrow(), all.transport()));
         this.storage =
                 dependencies
                         .storage()
@@ -173,15 +175,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         FileDisk folder = FileDisk.at(home, Histogram.ofTimes());
         this.appliedIndex = new AppliedIndexFile(folder);
 
-        var stateMachine =
-                new CommandStateMachine(
-                        dependencies,
-                        backlog,
-                        snapshots,
-                        appliedIndex,
-                        leaderTracker,
-                        proposals,
-                        this);
+        var stateMachine = new CommandStateMachine(dependencies.handler(), this);
         var transport =
                 clusterParts.<RaftTransport>map(ClusterParts::transport).orElse(RaftTransport.NONE);
         var votes =
@@ -197,13 +191,6 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         this.memberDependencies =
                 new RaftMember.Dependencies(
                         stateMachine, replay, storage, folder, transport, votes);
-    }
-
-    private MemberMonitor createMonitor(String name, PeerRaftTransport transport) {
-        var sources =
-                new MemberMonitor.Sources(
-                        availability, diskGuard, writes, leaderTracker, transport);
-        return new MemberMonitor(runtime, name, sources, this);
     }
 
     private ClusterParts createClusterParts(ClusterAccess cluster) {
@@ -559,7 +546,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         leaderTracker.becomeLeader(term);
         noteMembers();
         proposals.retrySentBefore(term);
-        backlog.completeWhenApplied(ready);
+        StageFailures.relay(backlog.allApplied(), ready);
         clusterParts.ifPresent(all -> all.group().announceCommit());
     }
 

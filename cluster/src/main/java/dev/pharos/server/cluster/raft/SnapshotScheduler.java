@@ -9,6 +9,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.raft.snapshot.DurableSnapshotWriter;
 import dev.pharos.server.cluster.raft.snapshot.SnapshotSource;
+import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.spi.NodeRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -175,10 +176,8 @@ final class SnapshotScheduler {
 
     private static long size(Path folder) throws IOException {
         long bytes = 0;
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.toList()) {
-                bytes += Files.size(file);
-            }
+        for (String name : FileUtils.names(folder)) {
+            bytes += Files.size(folder.resolve(name));
         }
         return bytes;
     }

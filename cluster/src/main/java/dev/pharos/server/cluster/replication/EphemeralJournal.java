@@ -9,6 +9,7 @@ import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.StringPool;
+import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -171,12 +171,9 @@ final class EphemeralJournal implements AutoCloseable {
         if (!Files.isDirectory(folder)) {
             return files;
         }
-        try (Stream<Path> all = Files.list(folder)) {
-            for (Path file : all.toList()) {
-                String rest = file.getFileName().toString();
-                if (rest.startsWith(name) && rest.substring(name.length()).matches("\\d{1,18}")) {
-                    files.put(Long.valueOf(rest.substring(name.length())), file);
-                }
+        for (String file : FileUtils.names(folder)) {
+            if (file.startsWith(name) && file.substring(name.length()).matches("\\d{1,18}")) {
+                files.put(Long.valueOf(file.substring(name.length())), folder.resolve(file));
             }
         }
         return files;

@@ -130,20 +130,18 @@ public record NodeReport(
 
     /** Returns this report without the times until the next election and the next heartbeat. */
     public NodeReport withoutTimers() {
-        return with(
-                status.map(
-                        now ->
-                                new RaftStatus(
-                                        now.role(),
-                                        now.term(),
-                                        now.votedFor(),
-                                        now.leader(),
-                                        now.applied(),
-                                        Duration.ZERO,
-                                        Duration.ZERO)),
-                trouble,
-                sentAtMillis,
-                details);
+        return with(status.map(NodeReport::withoutTimes), trouble, sentAtMillis, details);
+    }
+
+    private static RaftStatus withoutTimes(RaftStatus now) {
+        return new RaftStatus(
+                now.role(),
+                now.term(),
+                now.votedFor(),
+                now.leader(),
+                now.applied(),
+                Duration.ZERO,
+                Duration.ZERO);
     }
 
     private NodeReport withoutCounters() {

@@ -19,8 +19,54 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Reads the node list once. Blocks while host names are resolved. */
-public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.Resolver resolver) {
+/**
+ * Reads the node list once. Blocks while host names are resolved.
+ *
+ * @param standardPort the port for entries that do not specify a port
+ * @param size the number of nodes behind a DNS name, or 0 if it is not set
+ * @param ownHost the host that this node announces
+ */
+public record SeedListReader(
+        Location location,
+        int standardPort,
+        int size,
+        Optional<String> ownHost,
+        Resolver resolver) {
+    /** Where the node list comes from. */
+    public sealed interface Location {
+        /** Returns the name of the file or setting, for messages. */
+        Phrase source();
+
+        String text() throws IOException;
+    }
+
+    /** A file, which may change while the node runs. */
+    public record InFile(Path file) implements Location {
+        @Override
+        public Phrase source() {
+            return Phrase.of(file);
+        }
+
+        @Override
+        public String text() throws IOException {
+            return readFile(file);
+        }
+    }
+
+    /** A setting, whose value does not change while the node runs. */
+    public record InKey(Phrase source, String text) implements Location {}
+
+    /** Resolves host names. May block. */
+    public interface Resolver {
+        /** Returns the addresses of a name, or an empty list if the name is unknown. */
+        List<String> addresses(String name);
+    }
+
+    /** Returns a reader with the same settings for another list. */
+    public SeedListReader at(Location other) {
+        return new SeedListReader(other, standardPort, size, ownHost, resolver);
+    }
+
     /**
      * Reads the list. If it consists of a single DNS name, the name is resolved to its addresses.
      *
@@ -28,15 +74,11 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
      *     location.
      */
     public SeedList read() throws IOException {
-        Phrase source =
-                switch (settings.location()) {
-                    case SeedListWatcher.Location.InFile in -> Phrase.of(in.file());
-                    case SeedListWatcher.Location.InKey in -> in.key();
-                };
-        String text = LookalikeCharacters.ascii(text());
+        Phrase source = location.source();
+        String text = LookalikeCharacters.ascii(location.text());
         SeedNodes seeds;
         try {
-            seeds = SeedNodes.parse(text, source, settings.standardPort());
+            seeds = SeedNodes.parse(text, source, standardPort);
             if (seeds.seeds().stream().anyMatch(SeedNode::isLoopback)) {
                 requireUnmixed(seeds, source);
             }
@@ -52,7 +94,7 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
                         source.english(),
                         Optional.empty(),
                         Optional.empty(),
-                        SeedNodes.repeatedEntries(text, settings.standardPort()));
+                        SeedNodes.repeatedEntries(text, standardPort));
     }
 
     /**
@@ -62,8 +104,7 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
      * address.
      */
     private boolean isOnlyThisNode(SeedNode seed) {
-        return settings.size() == 1
-                && settings.ownHost().equals(Optional.of(seed.address().host()));
+        return size == 1 && ownHost.equals(Optional.of(seed.address().host()));
     }
 
     /** Fails if the list mixes loopback addresses with other addresses. */
@@ -111,14 +152,7 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
                 .toList();
     }
 
-    private String text() throws IOException {
-        return switch (settings.location()) {
-            case SeedListWatcher.Location.InFile in -> text(in.file());
-            case SeedListWatcher.Location.InKey in -> in.text();
-        };
-    }
-
-    private static String text(Path file) throws IOException {
+    private static String readFile(Path file) throws IOException {
         TextLines lines;
         try {
             lines = TextLines.of(Files.readAllBytes(file));
@@ -158,7 +192,7 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
         String name = seed.address().host();
         List<SeedNode> found = resolve(seed);
         SeedNodes nodes = new SeedNodes(found.isEmpty() ? List.of(seed) : found);
-        SeedList.DnsName resolved = new SeedList.DnsName(name, found.size(), settings.size());
+        SeedList.DnsName resolved = new SeedList.DnsName(name, found.size(), size);
         return new SeedList(nodes, source, Optional.of(resolved), Optional.empty(), List.of());
     }
 }

@@ -7,9 +7,7 @@ import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,50 +28,16 @@ public final class SeedListWatcher {
     private volatile Optional<Finding> finding = Optional.empty();
     private final RepeatingTimer timer = new RepeatingTimer();
 
-    /** Where the node list comes from. */
-    public sealed interface Location {
-        /** A file, which is read again at each interval. */
-        record InFile(Path file) implements Location {}
-
-        /**
-         * A setting, whose value does not change while the node runs. {@code key} is the name of
-         * the setting.
-         */
-        record InKey(Phrase key, String text) implements Location {}
-    }
-
-    /**
-     * The settings of the node list.
-     *
-     * @param standardPort the port for entries that do not specify a port
-     * @param size the number of nodes behind a DNS name, or 0 if it is not set
-     * @param ownHost the host that this node announces
-     */
-    public record Settings(
-            Location location, int standardPort, int size, Optional<String> ownHost) {}
-
-    /** Resolves host names. May block. */
-    public interface Resolver {
-        /** Returns the addresses of a name, or an empty list if the name is unknown. */
-        List<String> addresses(String name);
-    }
-
-    private SeedListWatcher(NodeRuntime runtime, Settings settings, Resolver resolver)
-            throws IOException {
-        this.runtime = runtime;
-        this.reader = new SeedListReader(settings, resolver);
-        this.current = reader.read();
-    }
-
     /**
      * Reads the list for the first time. Blocks briefly.
      *
      * @throws IOException if the list is invalid. Its one-line message names the problem and its
      *     location.
      */
-    public static SeedListWatcher open(NodeRuntime runtime, Settings settings, Resolver resolver)
-            throws IOException {
-        return new SeedListWatcher(runtime, settings, resolver);
+    public SeedListWatcher(NodeRuntime runtime, SeedListReader reader) throws IOException {
+        this.runtime = runtime;
+        this.reader = reader;
+        this.current = reader.read();
     }
 
     /** Returns the list that was read last. Thread-safe. */
@@ -125,7 +89,12 @@ public final class SeedListWatcher {
             current = before.withProblem(Phrase.messageOf(e));
         }
         if (!current.equals(before)) {
-            log(before, current);
+            if (!current.seeds().equals(before.seeds())) {
+                LOG.info(
+                        "the node list has changed: list={} source=\"{}\"",
+                        current.seeds(),
+                        current.source());
+            }
             changed.run();
         }
     }
@@ -142,11 +111,5 @@ public final class SeedListWatcher {
                         dnsName ->
                                 new Phrase("the name {name} resolves to no address now")
                                         .with("name", dnsName.name()));
-    }
-
-    private static void log(SeedList before, SeedList now) {
-        if (!now.seeds().equals(before.seeds())) {
-            LOG.info("the node list has changed: list={} source=\"{}\"", now.seeds(), now.source());
-        }
     }
 }

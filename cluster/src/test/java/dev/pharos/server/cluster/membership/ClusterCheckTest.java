@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.TestCluster.TestNode;
 import dev.pharos.server.cluster.report.NodeTrouble;
+import dev.pharos.server.cluster.seed.SeedListReader;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.finding.FindingKind;
@@ -291,14 +292,14 @@ final class ClusterCheckTest {
     private TestNode start(int place, String id, String list, boolean hasData) throws IOException {
         cluster.write(place, list);
         SeedListWatcher watcher =
-                SeedListWatcher.open(
+                new SeedListWatcher(
                         cluster.runtime(),
-                        new SeedListWatcher.Settings(
-                                new SeedListWatcher.Location.InFile(cluster.file(place)),
+                        new SeedListReader(
+                                new SeedListReader.InFile(cluster.file(place)),
                                 1,
                                 0,
-                                Optional.empty()),
-                        _ -> List.of("127.0.0.9"));
+                                Optional.empty(),
+                                _ -> List.of("127.0.0.9")));
         TestNode node = cluster.start(place, id, watcher, hasData);
         checks.put(node, new ClusterCheck(cluster.runtime(), node.membership(), watcher));
         return node;

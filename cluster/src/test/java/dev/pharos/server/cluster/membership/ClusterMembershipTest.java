@@ -9,6 +9,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.TestCluster.TestNode;
 import dev.pharos.server.cluster.report.NodeTrouble;
+import dev.pharos.server.cluster.seed.SeedListReader;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ListPreview;
@@ -615,14 +616,14 @@ final class ClusterMembershipTest {
     }
 
     private SeedListWatcher named(List<String> hosts) throws IOException {
-        return SeedListWatcher.open(
+        return new SeedListWatcher(
                 testCluster.runtime(),
-                new SeedListWatcher.Settings(
-                        new SeedListWatcher.Location.InKey(Phrase.of("test"), testCluster.name()),
+                new SeedListReader(
+                        new SeedListReader.InKey(Phrase.of("test"), testCluster.name()),
                         1,
                         0,
-                        Optional.empty()),
-                _ -> List.copyOf(hosts));
+                        Optional.empty(),
+                        _ -> List.copyOf(hosts)));
     }
 
     /**
@@ -631,14 +632,14 @@ final class ClusterMembershipTest {
      */
     private SeedListWatcher named(int place, int size) throws IOException {
         String named = testCluster.entry(place).replace("127.0.0.1", "nodes.example");
-        return SeedListWatcher.open(
+        return new SeedListWatcher(
                 testCluster.runtime(),
-                new SeedListWatcher.Settings(
-                        new SeedListWatcher.Location.InKey(Phrase.of("test"), named),
+                new SeedListReader(
+                        new SeedListReader.InKey(Phrase.of("test"), named),
                         1,
                         size,
-                        Optional.empty()),
-                _ -> List.of("127.0.0.1"));
+                        Optional.empty(),
+                        _ -> List.of("127.0.0.1")));
     }
 
     private List<TestNode> startThree() throws IOException {

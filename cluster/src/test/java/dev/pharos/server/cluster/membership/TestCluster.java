@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cluster.seed.SeedListReader;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
@@ -120,14 +121,14 @@ public final class TestCluster implements AutoCloseable {
     TestNode start(int place, String id, String list, boolean hasData) throws IOException {
         write(place, list);
         SeedListWatcher seedWatcher =
-                SeedListWatcher.open(
+                new SeedListWatcher(
                         runtime,
-                        new SeedListWatcher.Settings(
-                                new SeedListWatcher.Location.InFile(file(place)),
+                        new SeedListReader(
+                                new SeedListReader.InFile(file(place)),
                                 1,
                                 0,
-                                Optional.empty()),
-                        _ -> List.of());
+                                Optional.empty(),
+                                _ -> List.of()));
         return start(place, id, seedWatcher, hasData);
     }
 

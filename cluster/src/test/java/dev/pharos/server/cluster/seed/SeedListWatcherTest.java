@@ -38,20 +38,18 @@ final class SeedListWatcherTest {
     }
 
     private static String readAtNodeA(String list, int size) throws IOException {
-        var settings =
-                new SeedListWatcher.Settings(
-                        new SeedListWatcher.Location.InKey(Phrase.of("list"), list),
-                        8848,
-                        size,
-                        Optional.of("a"));
-        return new SeedListReader(settings, _ -> List.of("10.0.0.1")).read().seeds().toString();
+        var location = new SeedListReader.InKey(Phrase.of("list"), list);
+        return new SeedListReader(location, 8848, size, Optional.of("a"), _ -> List.of("10.0.0.1"))
+                .read()
+                .seeds()
+                .toString();
     }
 
     @Test
     void readsTheFileAgainAndKeepsTheLastValidList() throws IOException {
         Path file = folder.resolve("cluster.conf");
         Files.writeString(file, "10.0.0.1\n10.0.0.2");
-        SeedListWatcher seedWatcher = open(new SeedListWatcher.Location.InFile(file), 0, List.of());
+        SeedListWatcher seedWatcher = open(new SeedListReader.InFile(file), 0, List.of());
         AtomicInteger changes = new AtomicInteger();
         seedWatcher.start(changes::incrementAndGet);
         assertThat(seedWatcher.current().seeds()).hasToString("10.0.0.1:8848,10.0.0.2:8848");
@@ -78,15 +76,12 @@ final class SeedListWatcherTest {
         Path file = folder.resolve("cluster.conf");
         for (String encoding : List.of("UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "GB18030")) {
             Files.write(file, list.getBytes(Charset.forName(encoding)));
-            assertThat(
-                            open(new SeedListWatcher.Location.InFile(file), 0, List.of())
-                                    .current()
-                                    .seeds())
+            assertThat(open(new SeedListReader.InFile(file), 0, List.of()).current().seeds())
                     .as(encoding)
                     .hasToString("10.0.0.11:8848,10.0.0.12:8848,10.0.0.13:8848");
         }
         Files.writeString(file, "10.0.0.11\n10.0.0.12\0\0\0");
-        assertThatThrownBy(() -> open(new SeedListWatcher.Location.InFile(file), 0, List.of()))
+        assertThatThrownBy(() -> open(new SeedListReader.InFile(file), 0, List.of()))
                 .hasMessageStartingWith(file + " line 2: the line contains NUL characters");
     }
 
@@ -94,7 +89,7 @@ final class SeedListWatcherTest {
     void explainsAMissingFile() {
         Path file = folder.resolve("cluster.conf");
 
-        assertThatThrownBy(() -> open(new SeedListWatcher.Location.InFile(file), 0, List.of()))
+        assertThatThrownBy(() -> open(new SeedListReader.InFile(file), 0, List.of()))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(file + " is missing")
                 .hasMessageContaining("-m standalone");
@@ -102,9 +97,8 @@ final class SeedListWatcherTest {
 
     @Test
     void resolvesASingleNameToAllNodes() throws IOException {
-        SeedListWatcher.Location location =
-                new SeedListWatcher.Location.InKey(
-                        Phrase.of("nacos.member.list"), "nodes.example:8850");
+        SeedListReader.Location location =
+                new SeedListReader.InKey(Phrase.of("nacos.member.list"), "nodes.example:8850");
 
         SeedList few = open(location, 3, List.of("10.0.0.2", "10.0.0.1")).current();
         assertThat(few.seeds()).hasToString("10.0.0.1:8850,10.0.0.2:8850");
@@ -130,15 +124,13 @@ final class SeedListWatcherTest {
 
     @Test
     void keepsTheListWhileTheNameDoesNotResolve() throws IOException {
-        SeedListWatcher.Location location =
-                new SeedListWatcher.Location.InKey(
-                        Phrase.of("nacos.member.list"), "nodes.example:8850");
+        SeedListReader.Location location =
+                new SeedListReader.InKey(Phrase.of("nacos.member.list"), "nodes.example:8850");
         AtomicReference<List<String>> found = new AtomicReference<>(List.of());
         SeedListWatcher seedWatcher =
-                SeedListWatcher.open(
+                new SeedListWatcher(
                         runtime,
-                        new SeedListWatcher.Settings(location, 8848, 0, Optional.empty()),
-                        _ -> found.get());
+                        new SeedListReader(location, 8848, 0, Optional.empty(), _ -> found.get()));
         seedWatcher.start(() -> {});
         found.set(List.of("10.0.0.1", "10.0.0.2"));
         await().until(() -> seedWatcher.current().seeds().seeds().size() == 2);
@@ -154,9 +146,8 @@ final class SeedListWatcherTest {
 
     @Test
     void takesTwoNamesForTwoNodes() throws IOException {
-        SeedListWatcher.Location location =
-                new SeedListWatcher.Location.InKey(
-                        Phrase.of("nacos.member.list"), "one.example two.example");
+        SeedListReader.Location location =
+                new SeedListReader.InKey(Phrase.of("nacos.member.list"), "one.example two.example");
 
         SeedList seedList = open(location, 0, List.of()).current();
         assertThat(seedList.seeds().seeds()).hasSize(2);
@@ -165,8 +156,8 @@ final class SeedListWatcherTest {
 
     @Test
     void treatsLocalHostNamesLikeLoopbackAddresses() throws IOException {
-        SeedListWatcher.Location several =
-                new SeedListWatcher.Location.InKey(
+        SeedListReader.Location several =
+                new SeedListReader.InKey(
                         Phrase.of("test"), "localhost:8850 host:8851 127.0.0.1:8852");
         assertThat(open(several, 0, List.of("127.0.0.1")).current().seeds())
                 .hasToString("127.0.0.1:8850,127.0.0.1:8852,host:8851");
@@ -180,19 +171,17 @@ final class SeedListWatcherTest {
 
     @Test
     void refusesOneNodeUnderTwoNames() {
-        SeedListWatcher.Location twice =
-                new SeedListWatcher.Location.InKey(Phrase.of("test"), "localhost,host,127.0.0.1");
+        SeedListReader.Location twice =
+                new SeedListReader.InKey(Phrase.of("test"), "localhost,host,127.0.0.1");
         assertThatThrownBy(() -> open(twice, 0, List.of("127.0.0.1")))
                 .hasMessageStartingWith(
                         "test: the entries 127.0.0.1:8848, host:8848 refer to the same node");
     }
 
-    private SeedListWatcher open(
-            SeedListWatcher.Location location, int size, List<String> addresses)
+    private SeedListWatcher open(SeedListReader.Location location, int size, List<String> addresses)
             throws IOException {
-        return SeedListWatcher.open(
+        return new SeedListWatcher(
                 runtime,
-                new SeedListWatcher.Settings(location, 8848, size, Optional.empty()),
-                _ -> addresses);
+                new SeedListReader(location, 8848, size, Optional.empty(), _ -> addresses));
     }
 }

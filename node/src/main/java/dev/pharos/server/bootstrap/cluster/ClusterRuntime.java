@@ -12,8 +12,6 @@ import dev.pharos.server.cluster.membership.ClusterMembership;
 import dev.pharos.server.cluster.membership.ClusterStateFile;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.SeedStatus;
-import dev.pharos.server.cluster.seed.SeedList;
-import dev.pharos.server.cluster.seed.SeedListReader;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
@@ -95,7 +93,7 @@ public final class ClusterRuntime implements AutoCloseable {
             throws IOException {
         this.findings = findings;
         this.store = compared.store();
-        this.seedWatcher = SeedListWatcher.open(runtime, plan.lists(), ClusterRuntime::addresses);
+        this.seedWatcher = new SeedListWatcher(runtime, plan.lists());
         PeerBinding binding = PeerBinding.of(plan, seedWatcher.current().seeds());
         this.self =
                 new Handshake(
@@ -212,15 +210,6 @@ public final class ClusterRuntime implements AutoCloseable {
     }
 
     /**
-     * Reads the node list without starting the node, for the checks before a start.
-     *
-     * @throws IOException if the list is invalid; the message names the invalid entry
-     */
-    public static SeedList readSeedList(MembershipPlan plan) throws IOException {
-        return new SeedListReader(plan.lists(), ClusterRuntime::addresses).read();
-    }
-
-    /**
      * Resolves a host name, and returns an empty list if the name is unknown. Blocks the caller.
      */
     public static List<String> addresses(String name) {
@@ -298,8 +287,6 @@ public final class ClusterRuntime implements AutoCloseable {
         agreement.close();
         membership.close();
         connections.close();
-        if (tls.isPresent()) {
-            tls.get().close();
-        }
+        tls.ifPresent(TlsPort::close);
     }
 }

@@ -1,7 +1,7 @@
 package dev.pharos.server.bootstrap.cluster;
 
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.cluster.seed.SeedListWatcher;
+import dev.pharos.server.cluster.seed.SeedListReader;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param tls the TLS settings for connections between nodes, or empty for plain text
  */
 public record MembershipPlan(
-        SeedListWatcher.Settings lists,
+        SeedListReader lists,
         Optional<String> secret,
         boolean makesSecret,
         int portOffset,
@@ -58,16 +58,19 @@ public record MembershipPlan(
         String secret = settings.of(SettingKeys.CLUSTER_SECRET);
         boolean makesSecret = secret.equals(SettingKeys.SECRET_MADE);
         String members = settings.of(SettingKeys.MEMBER_LIST);
-        SeedListWatcher.Location location =
+        SeedListReader.Location location =
                 members.isBlank()
-                        ? new SeedListWatcher.Location.InFile(
-                                Path.of(settings.of(SettingKeys.CLUSTER_FILE)))
-                        : new SeedListWatcher.Location.InKey(
+                        ? new SeedListReader.InFile(Path.of(settings.of(SettingKeys.CLUSTER_FILE)))
+                        : new SeedListReader.InKey(
                                 Phrase.of(SettingKeys.MEMBER_LIST.name()), members);
         var size = settings.of(SettingKeys.CLUSTER_SIZE);
         return new MembershipPlan(
-                new SeedListWatcher.Settings(
-                        location, announced.port(), size, Optional.of(announced.host())),
+                new SeedListReader(
+                        location,
+                        announced.port(),
+                        size,
+                        Optional.of(announced.host()),
+                        ClusterRuntime::addresses),
                 Optional.of(secret).filter(text -> !text.isBlank() && !makesSecret),
                 makesSecret,
                 offset,

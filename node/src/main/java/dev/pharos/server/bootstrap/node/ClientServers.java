@@ -54,9 +54,7 @@ record ClientServers(NodeCore node, EventLoops loops) {
     Optional<TlsPort> openTls(Optional<TlsSettings> port, TlsPort.Protocol protocol)
             throws IOException {
         Optional<TlsPort> tls = TlsPorts.open(node.runtime, port, protocol, node.findings);
-        if (tls.isPresent()) {
-            node.onClose(tls.get()::close);
-        }
+        tls.ifPresent(open -> node.onClose(open::close));
         return tls;
     }
 

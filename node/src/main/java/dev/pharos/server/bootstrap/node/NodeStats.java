@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap.node;
 
-import dev.pharos.core.model.NodeId;
 import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.http.HttpServer;
 import dev.pharos.server.api.node.NodeHealth;
@@ -10,15 +9,10 @@ import dev.pharos.server.metrics.NodeGauges;
 import dev.pharos.server.service.link.LinkRunners;
 import dev.pharos.server.service.memory.MemoryGauge;
 import dev.pharos.server.service.naming.ServiceCatalogService;
-import dev.pharos.server.spi.cluster.ClusterView;
-import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
-import dev.pharos.server.spi.cluster.PeerLiveness;
-import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -47,17 +41,16 @@ record NodeStats(
                 new NodeGauges.Naming(
                         registered.services(),
                         registered.instances(),
-                        new NodeGauges.Subscriptions(
-                                valueOrNaN(subscriptions), pushes.subscriptions()),
+                        valueOrNaN(subscriptions),
+                        pushes.subscriptions(),
                         valueOrNaN(addresses),
                         services.instances().connectionCount()),
                 new NodeGauges.Config(configs.configs().size(), http.parked(), configs.revision()),
                 grpc.connections(),
-                nodes(node.view.now()),
+                node.view.now(),
                 memory(),
-                new NodeGauges.Health(
-                        health.isWritable(),
-                        node.findings.now().stream().map(Finding::name).toList()),
+                health.isWritable(),
+                node.findings.now().stream().map(Finding::name).toList(),
                 links.statuses());
     }
 
@@ -69,20 +62,6 @@ record NodeStats(
         all.addAll(node.buffers.gauges());
         all.add(new NodeGauges.Memory("grpc-responses", grpc.unreadBytes(), grpc.unreadMaxBytes()));
         return all;
-    }
-
-    private static List<NodeGauges.Node> nodes(ClusterView.Cluster cluster) {
-        return cluster.nodes().stream().map(node -> gauges(node, cluster.self())).toList();
-    }
-
-    private static NodeGauges.Node gauges(ClusterView.Node node, NodeId self) {
-        return new NodeGauges.Node(
-                node.address().toString(),
-                node.id().equals(Optional.of(self)),
-                node.liveness() == PeerLiveness.UP,
-                node.status().map(RaftStatus::role).orElse(RaftRole.UNKNOWN).name(),
-                node.status().map(s -> (double) s.term()).orElse(Double.NaN),
-                node.status().map(s -> (double) s.applied()).orElse(Double.NaN));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.ports;
 
+import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKey;
@@ -16,7 +17,6 @@ import dev.pharos.server.tls.TlsSettings.ClientCertificate;
 import dev.pharos.server.tls.TrustFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -199,7 +199,8 @@ public record TlsPorts(Settings settings) {
                 Optional.empty(),
                 isPlainAllowed,
                 new TlsSettings.Algorithms(
-                        list(SettingKeys.TLS_PROTOCOLS), list(SettingKeys.TLS_CIPHERS)));
+                        CommaList.parse(settings.of(SettingKeys.TLS_PROTOCOLS)),
+                        CommaList.parse(settings.of(SettingKeys.TLS_CIPHERS))));
     }
 
     private Optional<TrustFile> trust(Names names) {
@@ -216,12 +217,5 @@ public record TlsPorts(Settings settings) {
                 .filter(path -> !path.isEmpty())
                 .map(path -> path.startsWith("file:") ? path.substring("file:".length()) : path)
                 .map(path -> new NamedFile(key.name(), Path.of(path)));
-    }
-
-    private List<String> list(SettingKey<String> key) {
-        return Arrays.stream(settings.of(key).split(","))
-                .map(String::strip)
-                .filter(item -> !item.isEmpty())
-                .toList();
     }
 }

@@ -98,9 +98,8 @@ public record SignOnSettings(Settings settings) {
                 settings.of(SettingKeys.OIDC_CLIENT_ID),
                 settings.of(SettingKeys.OIDC_CLIENT_SECRET),
                 settings.of(SettingKeys.OIDC_SCOPE),
-                new OidcSettings.ClaimNames(
-                        settings.of(SettingKeys.OIDC_USER_CLAIM),
-                        settings.of(SettingKeys.OIDC_ROLES_CLAIM)),
+                settings.of(SettingKeys.OIDC_USER_CLAIM),
+                settings.of(SettingKeys.OIDC_ROLES_CLAIM),
                 new AuthSettings(settings).trustFile(SettingKeys.OIDC_TRUSTED));
     }
 

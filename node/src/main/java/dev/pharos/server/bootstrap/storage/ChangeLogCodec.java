@@ -15,10 +15,7 @@ public final class ChangeLogCodec implements CommandCodec {
     @Override
     public byte[] encode(ConfigCommand command) {
         byte[] one = CommandBatchCodec.encode(command);
-        ByteBuffer entry = CommandBatchCodec.entry(ProposalId.NONE, List.of(one));
-        byte[] bytes = new byte[entry.remaining()];
-        entry.get(bytes);
-        return bytes;
+        return CommandBatchCodec.entry(ProposalId.NONE, List.of(one)).array();
     }
 
     @Override

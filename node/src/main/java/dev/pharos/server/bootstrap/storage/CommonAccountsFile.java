@@ -9,6 +9,7 @@ import dev.pharos.core.naming.NamingState;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.StateSnapshotCodec;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import dev.pharos.server.storage.CommonAccounts;
 import java.io.IOException;
@@ -56,10 +57,9 @@ record CommonAccountsFile(Path path) implements CommonAccounts {
         if (!Files.exists(path)) {
             return AccessView.EMPTY;
         }
-        StateSnapshotCodec.SnapshotBuilder builder = new StateSnapshotCodec.SnapshotBuilder();
         try {
-            new ChecksummedFile(path, KIND).read(builder::add);
-            return builder.snapshot().access();
+            return StateSnapshotCodec.read(new ChecksummedFile(path, KIND), Subjects.STANDARD)
+                    .access();
         } catch (CodecException e) {
             LOG.warn(
                     "{}: {}. This file records the last sync of accounts with the database. Without"

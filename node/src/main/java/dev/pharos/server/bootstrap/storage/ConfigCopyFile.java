@@ -6,8 +6,8 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
-import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.StateSnapshotCodec;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.folder.DataFolder;
@@ -54,13 +54,9 @@ record ConfigCopyFile(Path folder) implements LocalCopy {
         if (!exists()) {
             return Optional.empty();
         }
-        StateSnapshotCodec.SnapshotBuilder builder = new StateSnapshotCodec.SnapshotBuilder();
-        try {
-            new ChecksummedFile(path(), KIND).read(builder::add);
-        } catch (CodecException e) {
-            throw new IOException(path() + ": " + e.getMessage(), e);
-        }
-        return Optional.of(new Saved(builder.snapshot().configs(), databaseId()));
+        StateSnapshot all =
+                StateSnapshotCodec.read(new ChecksummedFile(path(), KIND), Subjects.STANDARD);
+        return Optional.of(new Saved(all.configs(), databaseId()));
     }
 
     @Override

@@ -31,7 +31,7 @@ public record DataFolderStorage(
         Optional<ClusterRuntime> cluster,
         Subjects subjects)
         implements DurableStorage {
-    private static final SegmentLogSettings SEGMENTS = new SegmentLogSettings(16 << 20);
+
     private static final long HISTORY_FILE_BYTES = 16 << 20;
 
     /** Opens the storage. Without a cluster, fails if the folder belongs to a cluster. */
@@ -62,7 +62,8 @@ public record DataFolderStorage(
                         (folder, diskSpace) -> {
                             historyStore.setDiskSpaceListener(diskSpace);
                             segments.complete(
-                                    new SegmentLogStorage(folder, SEGMENTS, meter, diskSpace));
+                                    new SegmentLogStorage(
+                                            folder, SegmentLogSettings.STANDARD, meter, diskSpace));
                             return segments.join();
                         },
                         cluster.map(c -> new ClusterAccess(c.network(), c.membership()::noLeader)),

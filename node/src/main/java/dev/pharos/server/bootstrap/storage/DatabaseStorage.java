@@ -30,11 +30,9 @@ import dev.pharos.server.storage.DatabaseHistory;
 import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.RoutingCommandLog;
 import dev.pharos.server.storage.StorageSettings;
-import dev.pharos.server.storage.StorageSettings.Database;
 import dev.pharos.server.storage.factory.Databases;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -105,13 +103,10 @@ public record DatabaseStorage(
         }
         DatabaseSettings database = loaded.database().get();
         Settings settings = loaded.settings();
-        List<Database> databases =
-                database.addresses().stream()
-                        .map(one -> new Database(one.url(), one.user(), one.password()))
-                        .toList();
+
         StorageSettings storage =
                 new StorageSettings(
-                        databases,
+                        database.addresses(),
                         database.pool(),
                         settings.of(SettingKeys.LOG_TIMEOUT),
                         settings.of(SettingKeys.LOG_QUEUE_MAX),
@@ -199,7 +194,7 @@ public record DatabaseStorage(
                         state,
                         state.configs(),
                         new ChangeLogCodec(),
-                        Optional.of(new ConfigCopyFile(options.folder())),
+                        new ConfigCopyFile(options.folder()),
                         options.findings(),
                         options.cluster()
                                 .<ClusterStore>map(ClusterRuntime::store)

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Saves the configurations that the database has lost but this node still has. This happens before
@@ -173,13 +172,9 @@ record SetAsideFolder(Path path) {
     }
 
     private void deleteOlderThan(Instant limit) throws IOException {
-        try (Stream<Path> folders = Files.list(path)) {
-            for (Path folder : folders.toList()) {
-                String name = folder.getFileName().toString();
-                if (name.matches("\\d{8}-\\d{6}-\\d{3}")
-                        && name.compareTo(TIME.format(limit)) < 0) {
-                    FileUtils.delete(folder);
-                }
+        for (String name : FileUtils.names(path)) {
+            if (name.matches("\\d{8}-\\d{6}-\\d{3}") && name.compareTo(TIME.format(limit)) < 0) {
+                FileUtils.delete(path.resolve(name));
             }
         }
     }

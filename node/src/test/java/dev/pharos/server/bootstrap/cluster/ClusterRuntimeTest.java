@@ -16,6 +16,7 @@ import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.log.StateMemoryLimits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -106,7 +107,8 @@ final class ClusterRuntimeTest {
                 folder.resolve("cluster"),
                 SELF,
                 new ClusterRuntime.Compared(
-                        ClusterMembership.Memory.UNLIMITED,
+                        new ClusterMembership.Memory(
+                                StateMemoryLimits.NONE, StateMemoryLimits.NONE),
                         new StoreAgreement(runtime, StoreMark.FOLDER, StoreMark.NONE, _ -> {}),
                         List.of()),
                 findings);

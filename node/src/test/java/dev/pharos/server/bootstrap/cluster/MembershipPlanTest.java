@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.cluster.seed.SeedListWatcher;
+import dev.pharos.server.cluster.seed.SeedListReader;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.NodeAddress;
@@ -24,7 +24,7 @@ final class MembershipPlanTest {
         MembershipPlan plan = plan(SET);
 
         assertThat(plan.lists().location())
-                .isEqualTo(new SeedListWatcher.Location.InFile(Path.of("conf", "cluster.conf")));
+                .isEqualTo(new SeedListReader.InFile(Path.of("conf", "cluster.conf")));
         assertThat(plan.secret()).isEmpty();
         assertThat(plan.portOffset()).isEqualTo(-1000);
     }
@@ -46,7 +46,7 @@ final class MembershipPlanTest {
 
         assertThat(plan.lists().location())
                 .isEqualTo(
-                        new SeedListWatcher.Location.InKey(
+                        new SeedListReader.InKey(
                                 Phrase.of("nacos.member.list"), "10.0.0.1,10.0.0.2"));
     }
 

@@ -23,13 +23,10 @@ import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.SafeguardTable;
 import dev.pharos.server.storage.connection.Connector;
-import dev.pharos.server.storage.connection.Session;
-import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.recovery.DataFolderImport;
 import dev.pharos.server.storage.recovery.ReloadGuard;
 import dev.pharos.server.storage.recovery.TableRecovery;
 import dev.pharos.server.storage.tables.AccountTables;
-import dev.pharos.server.storage.tables.Nacos33Tables;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -42,22 +39,22 @@ import java.util.function.LongFunction;
  * commands, and applies the commands of all nodes in revision order.
  */
 public final class DatabaseLog implements DatabaseStore {
-    private final NodeRuntime runtime;
+    final NodeRuntime runtime;
     private final Dependencies dependencies;
 
     /**
      * The connector for all work outside of the worker. It uses the database address that most
      * recently accepted a write.
      */
-    private final Connector writable;
+    final Connector writable;
 
-    private final ChangeLog changes;
+    final ChangeLog changes;
     private final ReloadGuard guard;
     private final ChangeApplier applier;
     private final DatabaseRecovery recovery;
     private final DatabaseWorker worker;
     private final ExternalChangeScanner scanner;
-    private final boolean isOpenByDefault;
+    final boolean isOpenByDefault;
     private final HistoryPurger purger;
     private final LocalCopyWriter copy;
 
@@ -81,7 +78,7 @@ public final class DatabaseLog implements DatabaseStore {
                 new DatabaseWorker(
                         runtime, settings, dependencies, writable, changes, guard, applier);
         this.isOpenByDefault = settings.isOpenByDefault();
-        this.scanner = new ExternalChangeScanner(runtime, writable, this, dependencies, changes);
+        this.scanner = new ExternalChangeScanner(this, dependencies);
         this.purger = new HistoryPurger(writable, changes);
         this.copy =
                 new LocalCopyWriter(runtime, dependencies.copy(), dependencies.replica(), applier);
@@ -95,7 +92,8 @@ public final class DatabaseLog implements DatabaseStore {
             NodeRuntime runtime, StorageSettings settings, Dependencies dependencies) {
         DatabaseLog log = new DatabaseLog(runtime, settings, dependencies);
         dependencies.cluster().watch(log::progress);
-        log.worker.start(log.scanner::reconnect);
+        log.worker.onConnect(_ -> log.scanner.reconnect());
+        log.worker.start();
         return log;
     }
 
@@ -108,7 +106,7 @@ public final class DatabaseLog implements DatabaseStore {
 
     @Override
     public void reconnectOnServerChange(DatabaseHistory history) {
-        worker.setConnectionListener(history::reconnect);
+        worker.onConnect(history::reconnect);
     }
 
     @Override
@@ -172,7 +170,7 @@ public final class DatabaseLog implements DatabaseStore {
             ConflictPolicy policy)
             throws IOException {
         boolean isEmpty = former.views().isEmpty() && former.namespaces().isEmpty();
-        if (!copy.exists() && !isEmpty) {
+        if (!dependencies.copy().exists() && !isEmpty) {
             // The import compares the data folder with the database, so the database must have been
             // loaded. Otherwise it would look empty.
             if (!applier.isCurrent()) {
@@ -214,9 +212,5 @@ public final class DatabaseLog implements DatabaseStore {
         boolean isLoaded = applier.isCurrent() && copy.hasStarted();
         return new ClusterStore.Progress(
                 applier.position(), isLoaded, applier.isCurrent() && !worker.status().hasFailed());
-    }
-
-    Nacos33Tables ofNacos33(Session session, TableColumns columns) {
-        return new Nacos33Tables(session, columns, isOpenByDefault);
     }
 }

@@ -35,6 +35,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -110,8 +111,7 @@ final class DatabaseWorker {
     /** The number of change notifications from other nodes that this node has already handled. */
     private volatile long hintsFollowed;
 
-    private volatile Runnable onConnect = () -> {};
-    private volatile IntConsumer connectionListener = _ -> {};
+    private final List<IntConsumer> connectionListeners = new CopyOnWriteArrayList<>();
 
     /** Whether a write has succeeded on the current connection. */
     private boolean hasWritten;
@@ -159,9 +159,8 @@ final class DatabaseWorker {
                         () -> status.finding().or(newConnections::finding).stream().toList());
     }
 
-    /** Starts to load the database. {@code connected} runs after each new connection. */
-    void start(Runnable connected) {
-        onConnect = connected;
+    /** Starts to load the database. */
+    void start() {
         // Uses a platform thread. On a virtual thread, each of the many short waits for the
         // database would cost two more thread switches.
         runtime.loop("database").execute(this::run);
@@ -185,9 +184,9 @@ final class DatabaseWorker {
         return status;
     }
 
-    /** Sets the listener that gets the index of the address after each new connection. */
-    void setConnectionListener(IntConsumer listener) {
-        connectionListener = listener;
+    /** Adds a listener that gets the index of the address after each new connection. */
+    void onConnect(IntConsumer listener) {
+        connectionListeners.add(listener);
     }
 
     void exchange(ChangeHints with) {
@@ -262,7 +261,7 @@ final class DatabaseWorker {
     private void run() {
         Map<String, Exception> reasons = new TreeMap<>(); // The last failure of each address.
         int failures = 0; // The number of failures in a row.
-        dependencies.copy().ifPresent(applier::readCopy);
+        applier.readCopy(dependencies.copy());
         while (!closed && !dependencies.cluster().canDecide()) {
             pause(WATCH);
         }
@@ -389,8 +388,7 @@ final class DatabaseWorker {
         // the database count as too slow for writes.
         status.begins();
         write(session, List.of());
-        onConnect.run();
-        connectionListener.accept(connector.index());
+        connectionListeners.forEach(listener -> listener.accept(connector.index()));
         opened.complete(null);
     }
 
@@ -494,12 +492,7 @@ final class DatabaseWorker {
             }
             changes.endHangingWriter(session);
             applier.follow(session);
-            Fault fault =
-                    status.fails(
-                            SqlErrors.findingOf(e),
-                            new Phrase("{place} takes no writes: {message}")
-                                    .with("place", connector.place())
-                                    .with("message", SqlErrors.phrase(e)));
+            Fault fault = status.fails(SqlErrors.findingOf(e), takesNoWrites(connector.place(), e));
             writer.refuse(fault);
             queue.refuse(fault);
         }

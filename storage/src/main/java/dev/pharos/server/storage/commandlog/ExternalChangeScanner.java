@@ -1,16 +1,14 @@
 package dev.pharos.server.storage.commandlog;
 
 import dev.pharos.core.config.ConfigState;
-import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.store.ConfigReplica;
 import dev.pharos.server.storage.DatabaseStore;
-import dev.pharos.server.storage.changelog.ChangeLog;
-import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.SessionOption;
+import dev.pharos.server.storage.tables.Nacos33Tables;
 import dev.pharos.server.storage.tables.TableComparison;
 import dev.pharos.server.storage.tables.UnreadableRows;
 import java.sql.SQLException;
@@ -62,12 +60,10 @@ final class ExternalChangeScanner implements AutoCloseable {
 
     private static final String LOCK = "pharos scan";
 
-    private final NodeRuntime runtime;
-    private final Connector connector;
     private final DatabaseLog log;
     private final ConfigReplica replica;
     private final Findings findings;
-    private final ChangeLog changes;
+
     private volatile Optional<Session> session = Optional.empty();
     private volatile boolean isSessionOutdated;
 
@@ -83,25 +79,17 @@ final class ExternalChangeScanner implements AutoCloseable {
     private boolean hasComparedContent;
     private volatile boolean closed;
 
-    ExternalChangeScanner(
-            NodeRuntime runtime,
-            Connector connector,
-            DatabaseLog log,
-            DatabaseStore.Dependencies dependencies,
-            ChangeLog changes) {
-        this.runtime = runtime;
-        this.connector = connector;
+    ExternalChangeScanner(DatabaseLog log, DatabaseStore.Dependencies dependencies) {
         this.log = log;
         this.replica = dependencies.replica();
         this.findings = dependencies.findings();
-        this.changes = changes;
     }
 
     /** Starts the periodic scans. */
     synchronized void start() {
-        runtime.after(
+        log.runtime.after(
                 missing.isEmpty() ? INTERVAL : CONFIRMATION,
-                runtime.tasks(),
+                log.runtime.tasks(),
                 () -> {
                     if (!closed) {
                         scan();
@@ -149,7 +137,7 @@ final class ExternalChangeScanner implements AutoCloseable {
         }
         end(); // Closes the old connection. It may lead to a former master that lacks new changes.
         isSessionOutdated = false;
-        Session next = connector.open();
+        Session next = log.writable.open();
         session = Optional.of(next);
         next.set(SessionOption.ALLOW_IDLING);
         boolean isFirst = next.tryLock(LOCK);
@@ -162,7 +150,7 @@ final class ExternalChangeScanner implements AutoCloseable {
 
     private void scan(Session now) throws SQLException {
         TableComparison.Depth depth = depth();
-        long revision = changes.end(now).revision();
+        long revision = log.changes.end(now).revision();
         TableComparison tables = new TableComparison(now, depth);
         report(tables.unreadable());
         log.barrier().toCompletableFuture().join();
@@ -184,12 +172,12 @@ final class ExternalChangeScanner implements AutoCloseable {
             LOG.info(
                     "the tables were changed from outside Pharos, so all configurations are"
                             + " reloaded");
-            changes.skip(now);
+            log.changes.skip(now);
             missing = Set.of();
         }
         if (depth == TableComparison.Depth.CONTENT) {
             hasComparedContent = true;
-            contentNanos = runtime.nanos();
+            contentNanos = log.runtime.nanos();
         }
         if (depth == TableComparison.Depth.CONTENT
                 || ofNacos33.stream().anyMatch(one -> one.kind() == FindingKind.ROWS_LEFT_OVER)) {
@@ -211,7 +199,8 @@ final class ExternalChangeScanner implements AutoCloseable {
     }
 
     private void reportOfNacos33(Session now) throws SQLException {
-        List<Findings.Finding> found = log.ofNacos33(now, TableColumns.read(now)).findings();
+        List<Findings.Finding> found =
+                new Nacos33Tables(now, TableColumns.read(now), log.isOpenByDefault).findings();
         now.rollback();
         ofNacos33.stream()
                 .filter(old -> !found.contains(old))
@@ -221,7 +210,8 @@ final class ExternalChangeScanner implements AutoCloseable {
     }
 
     private TableComparison.Depth depth() {
-        if (!hasComparedContent || runtime.nanos() - contentNanos >= CONTENT_INTERVAL.toNanos()) {
+        if (!hasComparedContent
+                || log.runtime.nanos() - contentNanos >= CONTENT_INTERVAL.toNanos()) {
             return TableComparison.Depth.CONTENT;
         }
         return replica.bytes() <= LENGTHS_MAX
@@ -241,8 +231,8 @@ final class ExternalChangeScanner implements AutoCloseable {
         Set<Object> targets = new HashSet<>();
         List<Long> revisions = new ArrayList<>();
         if (last > first) {
-            try (Session later = connector.open()) {
-                changes.after(
+            try (Session later = log.writable.open()) {
+                log.changes.after(
                         later,
                         first,
                         change -> {

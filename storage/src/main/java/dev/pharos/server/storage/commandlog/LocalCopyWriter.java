@@ -8,7 +8,6 @@ import dev.pharos.server.storage.LocalCopy;
 import dev.pharos.server.storage.changelog.DatabaseIdentity;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +21,7 @@ final class LocalCopyWriter implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final NodeRuntime runtime;
-    private final Optional<LocalCopy> file;
+    private final LocalCopy file;
     private final ConfigReplica replica;
     private final ChangeApplier applier;
     private volatile boolean hasStarted;
@@ -32,10 +31,7 @@ final class LocalCopyWriter implements AutoCloseable {
     private record Version(long databaseId, int loads, long revision) {}
 
     LocalCopyWriter(
-            NodeRuntime runtime,
-            Optional<LocalCopy> file,
-            ConfigReplica replica,
-            ChangeApplier applier) {
+            NodeRuntime runtime, LocalCopy file, ConfigReplica replica, ChangeApplier applier) {
         this.runtime = runtime;
         this.file = file;
         this.replica = replica;
@@ -44,10 +40,6 @@ final class LocalCopyWriter implements AutoCloseable {
 
     boolean hasStarted() {
         return hasStarted;
-    }
-
-    boolean exists() {
-        return file.isPresent() && file.get().exists();
     }
 
     /**
@@ -67,8 +59,8 @@ final class LocalCopyWriter implements AutoCloseable {
      * date afterwards.
      */
     synchronized boolean save() {
-        if (file.isEmpty() || !hasStarted || !applier.isCurrent()) {
-            return file.isEmpty();
+        if (!hasStarted || !applier.isCurrent()) {
+            return false;
         }
         try {
             int loads = applier.loads();
@@ -79,7 +71,7 @@ final class LocalCopyWriter implements AutoCloseable {
             ConfigState.Snapshot state = replica.snapshot().toCompletableFuture().join();
             Version version = new Version(databaseId, loads, state.counters().revision());
             if (!version.equals(saved)) {
-                file.get().save(new LocalCopy.Saved(state, databaseId));
+                file.save(new LocalCopy.Saved(state, databaseId));
                 saved = version;
             }
             return true;

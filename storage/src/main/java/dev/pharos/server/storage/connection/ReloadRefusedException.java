@@ -1,16 +1,15 @@
 package dev.pharos.server.storage.connection;
 
 import dev.pharos.core.model.Phrase;
-import java.sql.SQLException;
+import dev.pharos.server.storage.dialect.PhrasedSqlException;
 
 /**
  * Thrown when the node refuses to load the current contents of the database. The node keeps serving
  * the configurations that it already has.
  */
-public final class ReloadRefusedException extends SQLException implements Phrase.Source {
+public final class ReloadRefusedException extends PhrasedSqlException {
     private static final long serialVersionUID = 1;
 
-    private final transient Phrase cause;
     private final transient Phrase remedy;
 
     /**
@@ -20,14 +19,8 @@ public final class ReloadRefusedException extends SQLException implements Phrase
      *     the text does not need to name the database.
      */
     public ReloadRefusedException(Phrase cause, Phrase remedy) {
-        super(cause.english());
-        this.cause = cause;
+        super(cause);
         this.remedy = remedy;
-    }
-
-    @Override
-    public Phrase phrase() {
-        return cause;
     }
 
     public Phrase remedy() {

@@ -2,6 +2,7 @@ package dev.pharos.server.storage.dialect;
 
 import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingKind;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
@@ -116,23 +117,6 @@ public final class SqlErrors {
 
     private SqlErrors() {}
 
-    /** An error that Pharos itself detects, so its message exists in both languages. */
-    private static final class OwnError extends SQLException implements Phrase.Source {
-        private static final long serialVersionUID = 1;
-
-        private final transient Phrase reason;
-
-        OwnError(Phrase reason, String state, int code) {
-            super(reason.english(), state, code);
-            this.reason = reason;
-        }
-
-        @Override
-        public Phrase phrase() {
-            return reason;
-        }
-    }
-
     /** Creates the error for a server that accepts no writes. */
     public static SQLException readOnly(Dialect dialect) {
         Phrase reason =
@@ -141,7 +125,7 @@ public final class SqlErrors {
                             new Phrase("the server is running with --read-only (read_only = 1)");
                     case POSTGRESQL -> STANDBY;
                 };
-        return new OwnError(reason, "HY000", OPTION_PREVENTS);
+        return new PhrasedSqlException(reason, "HY000", OPTION_PREVENTS);
     }
 
     /**
@@ -149,12 +133,12 @@ public final class SqlErrors {
      * dump.
      */
     public static SQLException incomplete(Phrase reason) {
-        return new OwnError(reason, "42S02", NO_SUCH_TABLE);
+        return new PhrasedSqlException(reason, "42S02", NO_SUCH_TABLE);
     }
 
     /** Creates the error for an account that is missing a privilege. */
     public static SQLException denied(Phrase reason) {
-        return new OwnError(reason, "42501", 0);
+        return new PhrasedSqlException(reason, "42501", 0);
     }
 
     /** Returns the kind of problem to report to the operator for this failure. */
@@ -218,7 +202,7 @@ public final class SqlErrors {
 
     /** Creates the error for a change whose values the database cannot store. */
     public static SQLException unstorable(Phrase reason) {
-        return new OwnError(reason, "22001", 0);
+        return new PhrasedSqlException(reason, "22001", 0);
     }
 
     /**
@@ -260,11 +244,7 @@ public final class SqlErrors {
             return STANDBY.english();
         }
         String message = firstLine(e);
-        Throwable cause = e;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        String reason = firstLine(cause);
+        String reason = firstLine(StageFailures.root(e));
         return !isOfConnection(e) || reason.isEmpty() || message.contains(reason)
                 ? message
                 : message + ": " + reason;

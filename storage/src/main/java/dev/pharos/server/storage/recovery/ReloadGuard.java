@@ -11,7 +11,6 @@ import dev.pharos.server.storage.changelog.DatabaseIdentity;
 import dev.pharos.server.storage.connection.ReloadRefusedException;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,13 +35,13 @@ public final class ReloadGuard {
      */
     private static final int REMOVALS_MAX = 10;
 
-    private final Optional<LocalCopy> copy;
+    private final LocalCopy copy;
     private final Findings findings;
     private final ConfigReplica replica;
     private volatile long knownId;
     private volatile boolean isHolding;
 
-    public ReloadGuard(Optional<LocalCopy> copy, Findings findings, ConfigReplica replica) {
+    public ReloadGuard(LocalCopy copy, Findings findings, ConfigReplica replica) {
         this.replica = replica;
         this.copy = copy;
         this.findings = findings;
@@ -102,7 +101,7 @@ public final class ReloadGuard {
                                 .with("removed", replaced.removed())
                                 .with("count", served.views().size())
                                 .with("revision", served.counters().revision())
-                                .with("options", commandOptions()),
+                                .with("options", copy.commandOptions()),
                         new Phrase(
                                         "{removed} configurations have disappeared from its tables"
                                                 + " at once")
@@ -127,7 +126,7 @@ public final class ReloadGuard {
                         .at(PLACE)
                         .with("count", served.views().size())
                         .with("revision", served.counters().revision())
-                        .with("options", commandOptions()),
+                        .with("options", copy.commandOptions()),
                 new Phrase(
                         "its table pharos_state shows that it was recreated or is a different"
                                 + " database"));
@@ -145,10 +144,6 @@ public final class ReloadGuard {
         }
     }
 
-    private String commandOptions() {
-        return copy.map(LocalCopy::commandOptions).orElse("");
-    }
-
     private ReloadRefusedException hold(Findings.Finding finding, Phrase cause) {
         isHolding = true;
         findings.withdraw(
@@ -161,7 +156,7 @@ public final class ReloadGuard {
     }
 
     private void setAside(List<ConfigView> views) throws ReloadRefusedException {
-        if (views.isEmpty() || copy.isEmpty()) {
+        if (views.isEmpty()) {
             return;
         }
         try {
@@ -170,7 +165,7 @@ public final class ReloadGuard {
                             + " node still had these versions, and has saved them in {}",
                     views.size(),
                     views.getFirst().key(),
-                    copy.get().setAside(views));
+                    copy.setAside(views));
         } catch (IOException e) {
             throw new ReloadRefusedException(
                     new Phrase(
@@ -189,9 +184,7 @@ public final class ReloadGuard {
      */
     private void forgetCommonAccounts() throws ReloadRefusedException {
         try {
-            if (copy.isPresent()) {
-                copy.get().forgetCommonAccounts();
-            }
+            copy.forgetCommonAccounts();
         } catch (IOException e) {
             throw new ReloadRefusedException(
                     new Phrase(

@@ -105,14 +105,11 @@ public record DatabaseInspector(Session session, TableColumns columns, Nacos33Ta
         if (columns.urlZone().zone().isEmpty()) {
             return Optional.empty();
         }
-        ZoneOffset own =
-                ZoneOffset.ofTotalSeconds(
-                        (int)
-                                session.number(
-                                        "SELECT "
-                                                + session.dialect().secondsInUtc("NOW()")
-                                                + " - "
-                                                + session.dialect().seconds("NOW()")));
+        String offset =
+                session.dialect().secondsInUtc("NOW()")
+                        + " - "
+                        + session.dialect().seconds("NOW()");
+        ZoneOffset own = ZoneOffset.ofTotalSeconds((int) session.number("SELECT " + offset));
         Instant now =
                 Instant.ofEpochSecond(session.number("SELECT " + session.dialect().nowSeconds()));
         boolean isForConfigs = columns.configZone().zone().isPresent();

@@ -207,15 +207,9 @@ public record HistoryTable(TableColumns columns) {
      */
     public boolean purge(Session session, long ageMillis) throws SQLException {
         long now = session.number("SELECT " + session.dialect().nowSeconds()) * 1000;
-        int count =
-                session.update(
-                        session.dialect()
-                                .deleteSome(
-                                        NAME,
-                                        "nid",
-                                        "gmt_modified < " + columns.urlZone().place(),
-                                        DELETED_AT_ONCE),
-                        columns.urlZone().value(now - ageMillis));
+        String old = "gmt_modified < " + columns.urlZone().place();
+        String delete = session.dialect().deleteSome(NAME, "nid", old, DELETED_AT_ONCE);
+        int count = session.update(delete, columns.urlZone().value(now - ageMillis));
         return count == DELETED_AT_ONCE;
     }
 }

@@ -9,6 +9,7 @@ import dev.pharos.server.cluster.raft.storage.Disk;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
 import dev.pharos.server.cluster.raft.storage.FileDisk;
 import dev.pharos.server.cluster.raft.storage.LogException;
+import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.metrics.Histogram;
 import dev.pharos.server.spi.store.ConfigHistoryStore;
 import java.io.IOException;
@@ -25,7 +26,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,7 +83,7 @@ public final class HistoryFiles implements ConfigHistoryStore {
 
     /** Empties the folder of {@code disk} and starts to store history files in it. */
     public static HistoryFiles open(Disk disk, long fileBytes) throws IOException {
-        for (String name : names(disk.folder())) {
+        for (String name : FileUtils.names(disk.folder())) {
             Files.delete(disk.folder().resolve(name));
         }
         return new HistoryFiles(disk, fileBytes);
@@ -366,7 +366,7 @@ public final class HistoryFiles implements ConfigHistoryStore {
         }
         files.clear();
         growing = Optional.empty();
-        for (String name : names(folder)) {
+        for (String name : FileUtils.names(folder)) {
             OptionalLong first = HistoryBodyFile.first(name);
             if (first.isPresent()) {
                 link(folder.resolve(name), disk.folder().resolve(name));
@@ -384,7 +384,7 @@ public final class HistoryFiles implements ConfigHistoryStore {
             throws IOException {
         Disk disk = FileDisk.at(folder, Histogram.ofTimes());
         TreeMap<Long, HistoryBodyFile> files = new TreeMap<>();
-        for (String name : names(folder)) {
+        for (String name : FileUtils.names(folder)) {
             OptionalLong first = HistoryBodyFile.first(name);
             if (first.isPresent()) {
                 files.put(first.getAsLong(), HistoryBodyFile.sealed(disk, first.getAsLong()));
@@ -432,12 +432,6 @@ public final class HistoryFiles implements ConfigHistoryStore {
         } catch (UnsupportedOperationException | IOException e) {
             LOG.debug("cannot create a hard link, so the file is copied: {}", e.toString());
             Files.copy(from, to);
-        }
-    }
-
-    private static List<String> names(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.map(file -> file.getFileName().toString()).toList();
         }
     }
 

@@ -31,6 +31,7 @@ import dev.pharos.server.cluster.raft.storage.LogException;
 import dev.pharos.server.cluster.raft.storage.VoteStorage;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.spi.PhrasedException;
+import dev.pharos.server.spi.StageFailures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -38,8 +39,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * This node's member of the Raft group that orders durable commands. If it is the only member, it
@@ -358,13 +357,9 @@ public final class RaftMember implements AutoCloseable {
 
     @Override
     public void close() {
-        CountDownLatch down = new CountDownLatch(1);
-        node.shutdown(_ -> down.countDown());
-        try {
-            var _ = down.await(CLOSING_MAX.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        CompletableFuture<Void> down = new CompletableFuture<>();
+        node.shutdown(_ -> down.complete(null));
+        StageFailures.awaitQuietly(down, CLOSING_MAX);
         NodeManager.getInstance().removeAddress(node.getNodeId().getPeerId().getEndpoint());
     }
 

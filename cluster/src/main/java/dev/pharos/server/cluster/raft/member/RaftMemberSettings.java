@@ -34,6 +34,11 @@ public record RaftMemberSettings(
         return new RaftMemberSettings(self, others, folder, electionTimeout, electionDelayMax);
     }
 
+    /** Returns the settings for work on the files of a member that is not running. */
+    public static RaftMemberSettings stopped(String self, Path folder) {
+        return new RaftMemberSettings(self, List.of(self), folder, Duration.ZERO, Duration.ZERO);
+    }
+
     public Path log() {
         return folder.resolve("log");
     }

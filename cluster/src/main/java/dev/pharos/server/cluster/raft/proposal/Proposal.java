@@ -6,6 +6,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.codec.Subjects;
+import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.log.CommitHandler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -47,15 +48,6 @@ public final class Proposal<T extends Outcome> {
 
     /** Completes the reply with the result of applying the committed command. */
     public void follow(CompletionStage<? extends Outcome> application) {
-        var _ =
-                CommitHandler.<T>typed(application)
-                        .whenComplete(
-                                (outcome, failure) -> {
-                                    if (failure == null) {
-                                        reply.complete(outcome);
-                                    } else {
-                                        reply.completeExceptionally(failure);
-                                    }
-                                });
+        StageFailures.relay(CommitHandler.typed(application), reply);
     }
 }

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.Subjects;
+import dev.pharos.server.files.Sha256;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.log.BackupSource.Backup;
 import java.io.BufferedInputStream;
@@ -20,8 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -111,7 +110,7 @@ public record BackupFile(
     }
 
     private void write(Path state, OutputStream to) throws IOException {
-        DigestOutputStream digested = new DigestOutputStream(to, sha256());
+        DigestOutputStream digested = new DigestOutputStream(to, Sha256.newDigest());
         DataOutputStream out = new DataOutputStream(digested);
         out.writeLong(MAGIC);
         out.writeInt(VERSION);
@@ -146,14 +145,6 @@ public record BackupFile(
         }
     }
 
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime does not support SHA-256", e);
-        }
-    }
-
     /** Reads a backup once, from beginning to end. */
     private static final class Reader {
         private static final Phrase ENDS_EARLY = new Phrase("it ends too early");
@@ -165,7 +156,8 @@ public record BackupFile(
         Reader(Path backup, InputStream bytes) {
             this.backup = backup;
             this.digested =
-                    new DigestInputStream(new BufferedInputStream(bytes, BUFFER_BYTES), sha256());
+                    new DigestInputStream(
+                            new BufferedInputStream(bytes, BUFFER_BYTES), Sha256.newDigest());
             this.in = new DataInputStream(digested);
         }
 

@@ -37,10 +37,7 @@ public record StateSnapshotFile(Path file, Subjects subjects) {
      *     and the problem.
      */
     public StateSnapshot read() throws IOException {
-        StateSnapshotCodec.SnapshotBuilder snapshotBuilder =
-                new StateSnapshotCodec.SnapshotBuilder(subjects);
-        read(snapshotBuilder::add);
-        return snapshotBuilder.snapshot();
+        return StateSnapshotCodec.read(new ChecksummedFile(file, KIND), subjects);
     }
 
     /**

@@ -14,7 +14,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** A {@link Disk} that is a real folder in the file system. */
 public record FileDisk(Path folder, Histogram syncs) implements Disk {
@@ -46,9 +45,7 @@ public record FileDisk(Path folder, Histogram syncs) implements Disk {
     @Override
     public List<String> names() throws IOException {
         FileUtils.sync(folder);
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.map(f -> f.getFileName().toString()).toList();
-        }
+        return FileUtils.names(folder);
     }
 
     @Override

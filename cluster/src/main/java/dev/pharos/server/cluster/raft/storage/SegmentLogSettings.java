@@ -7,6 +7,8 @@ package dev.pharos.server.cluster.raft.storage;
  *     larger batch gets its own segment.
  */
 public record SegmentLogSettings(int segmentBytes) {
+    public static final SegmentLogSettings STANDARD = new SegmentLogSettings(16 << 20);
+
     public SegmentLogSettings {
         if (segmentBytes < 1 << 10 || segmentBytes > 1 << 30) {
             throw new IllegalArgumentException(

@@ -1,0 +1,36 @@
+package dev.pharos.testkit.database;
+
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.server.storage.LocalCopy;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The local copy of a node whose test never restarts it. It keeps nothing. */
+public record NoLocalCopy() implements LocalCopy {
+    @Override
+    public void save(Saved copy) {}
+
+    @Override
+    public boolean exists() {
+        return false;
+    }
+
+    @Override
+    public Optional<Saved> load() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Path setAside(List<ConfigView> views) {
+        return Path.of("nowhere");
+    }
+
+    @Override
+    public void forgetCommonAccounts() {}
+
+    @Override
+    public String commandOptions() {
+        return "";
+    }
+}
