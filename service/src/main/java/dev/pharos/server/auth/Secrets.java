@@ -1,9 +1,8 @@
 package dev.pharos.server.auth;
 
+import dev.pharos.server.files.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import javax.crypto.Mac;
@@ -55,16 +54,6 @@ public final class Secrets {
 
     /** Returns the SHA-256 hash of a text in hexadecimal. */
     public static String hash(String text) {
-        return HexFormat.of().formatHex(digest(text));
-    }
-
-    /** Returns the SHA-256 hash of a text. */
-    public static byte[] digest(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256")
-                    .digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException impossible) { // every JDK supports SHA-256
-            throw new IllegalStateException(impossible);
-        }
+        return HexFormat.of().formatHex(Sha256.of(text));
     }
 }

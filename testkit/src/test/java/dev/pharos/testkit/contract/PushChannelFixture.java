@@ -55,6 +55,7 @@ import dev.pharos.server.spi.Readiness;
 import dev.pharos.server.spi.client.ChangeEvent;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.client.PushChannel;
+import dev.pharos.server.spi.client.PushCounter;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.MemberLevels;
 import dev.pharos.server.spi.log.NamedRefusals;
@@ -224,8 +225,8 @@ final class PushChannelFixture implements AutoCloseable {
                 new LockService.Leases(NEVER, NEVER));
     }
 
-    private static RpcDispatcher.Pushes withoutMetrics() {
-        return new RpcDispatcher.Pushes() {
+    private static PushCounter withoutMetrics() {
+        return new PushCounter() {
             @Override
             public void sent() {}
 

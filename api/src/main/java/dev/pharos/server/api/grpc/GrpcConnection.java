@@ -2,6 +2,7 @@ package dev.pharos.server.api.grpc;
 
 import dev.pharos.server.api.grpc.ConnectionMessages.Setup;
 import dev.pharos.server.spi.BufferBudget;
+import dev.pharos.server.spi.client.ClientConnection;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The public methods are thread-safe and never block. Only the event loop of the connection may
  * use the fields that are not volatile.
  */
-public final class GrpcConnection {
+public final class GrpcConnection implements ClientConnection {
     /**
      * How long a client may take to disconnect after it was asked to reconnect. If it disconnects
      * within this time, it is assumed to have moved to another node.
@@ -87,55 +88,37 @@ public final class GrpcConnection {
         this.lasting = parts.connections().holding();
     }
 
-    /**
-     * Returns the id {@code <epochMillis>_<ip>_<port>}. It is unique among the open connections,
-     * and clients do not parse it.
-     */
+    @Override
     public String id() {
         return id;
     }
 
-    /**
-     * Returns the address that the connection comes from. Behind a proxy, this is the address of
-     * the proxy.
-     */
+    @Override
     public InetSocketAddress remote() {
         return remote;
     }
 
-    /**
-     * Returns the IP address that the client reported when it set up the connection. Gray releases
-     * are matched against this address.
-     */
+    @Override
     public String clientIp() {
         return setup.clientIp();
     }
 
-    /**
-     * Returns the client's version, such as {@code Nacos-Java-Client:v2.5.1}. It is empty if the
-     * client sent no version.
-     */
+    @Override
     public String clientVersion() {
         return setup.clientVersion();
     }
 
-    /**
-     * Returns the namespace that the client reported when it set up the connection. It is only
-     * informational, because each request names its own namespace.
-     */
+    @Override
     public String namespace() {
         return setup.namespace();
     }
 
-    /** Returns labels such as {@code source}, {@code module}, {@code AppName} and {@code app_*}. */
+    @Override
     public Map<String, String> labels() {
         return setup.labels();
     }
 
-    /**
-     * Returns the abilities of the client. The result is empty for clients that send no abilities,
-     * such as versions 2.0 to 2.2 and the Go, C# and Rust SDKs.
-     */
+    @Override
     public Optional<Map<String, Boolean>> abilities() {
         return setup.abilities();
     }
@@ -168,12 +151,7 @@ public final class GrpcConnection {
         return phase == Phase.GONE;
     }
 
-    /**
-     * Asks the client to reconnect to another server. The client then closes this connection.
-     *
-     * @param serverIp the address of the other server. If it is empty or not in the client's server
-     *     list, the client chooses a server itself.
-     */
+    @Override
     public void reset(String serverIp, int serverPort) {
         moveDeadlineNanos = System.nanoTime() + MOVE_MAX.toNanos();
         offer(new Notice(ConnectionMessages.reset(serverIp, serverPort)));

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.PhrasedException;
+import dev.pharos.server.spi.StageFailures;
 import io.netty.bootstrap.AbstractBootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -77,7 +78,8 @@ public final class TcpListener implements AutoCloseable {
      * that bind their own sockets also use this method.
      */
     public static IOException refused(InetSocketAddress address, Object key, Throwable cause) {
-        String text = String.valueOf(deepest(cause).getMessage()).toLowerCase(Locale.ROOT);
+        String text =
+                String.valueOf(StageFailures.root(cause).getMessage()).toLowerCase(Locale.ROOT);
         int port = address.getPort();
         Phrase line;
         if (text.contains("in use")) {
@@ -138,13 +140,5 @@ public final class TcpListener implements AutoCloseable {
                     var _ = loop.schedule(() -> selected.trySuccess(null), 1, MILLISECONDS);
                 });
         selected.awaitUninterruptibly(1, SECONDS);
-    }
-
-    private static Throwable deepest(Throwable cause) {
-        Throwable deepest = cause;
-        while (deepest.getCause() != null) {
-            deepest = deepest.getCause();
-        }
-        return deepest;
     }
 }

@@ -7,6 +7,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.client.ClientConnection;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.client.ClientDirectory.Connections;
 import dev.pharos.server.spi.client.ClientDirectory.NodeLoad;
@@ -14,7 +15,6 @@ import dev.pharos.server.spi.client.ClientDirectory.Relocation;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.spi.cluster.ClusterView;
 import java.lang.management.ManagementFactory;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IntSummaryStatistics;
@@ -33,32 +33,10 @@ import java.util.stream.Stream;
  * @param clients returns the current gRPC clients of this node
  */
 public record ConnectedClients(
-        ClusterView view, ClientDirectory clientDirectory, Supplier<List<Client>> clients) {
+        ClusterView view,
+        ClientDirectory clientDirectory,
+        Supplier<List<ClientConnection>> clients) {
     private static final String SDK = "sdk";
-
-    /** A connected gRPC client. Its methods are thread-safe and never block. */
-    public interface Client {
-        String id();
-
-        InetSocketAddress remote();
-
-        /** Returns what the client reported about itself. */
-        ClientInfo clientInfo();
-
-        /**
-         * Asks the client to reconnect to the node {@code target}. If {@code target} is empty, the
-         * client chooses another node itself.
-         */
-        void reset(Optional<NodeAddress> target);
-    }
-
-    /** The information that a client sends about itself when it connects. */
-    public record ClientInfo(
-            String ip,
-            String version,
-            String namespace,
-            Map<String, String> labels,
-            Map<String, Boolean> abilities) {}
 
     /**
      * Adapts a node's gRPC clients to the interface {@link Connections}.
@@ -67,12 +45,12 @@ public record ConnectedClients(
      */
     public static Connections connections(
             Supplier<NodeAddress> node,
-            Supplier<List<Client>> clients,
+            Supplier<List<ClientConnection>> clients,
             Supplier<List<Subscriber>> subscribers) {
         return new Connections() {
             @Override
             public NodeLoad load() {
-                List<Client> all = clients.get();
+                List<ClientConnection> all = clients.get();
                 var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
                 int sdks = (int) all.stream().filter(ConnectedClients::isSdk).count();
                 double cpu = Math.max(0, system.getCpuLoad());
@@ -88,11 +66,11 @@ public record ConnectedClients(
             // Asks the SDK clients with the oldest connections to reconnect to the given nodes.
             @Override
             public int relocate(List<Relocation> relocations) {
-                Iterator<Client> sdks = sdks(clients.get()).iterator();
+                Iterator<ClientConnection> sdks = sdks(clients.get()).iterator();
                 int sent = 0;
                 for (Relocation relocation : relocations) {
                     for (int i = 0; i < relocation.clients() && sdks.hasNext(); i++) {
-                        sdks.next().reset(Optional.of(relocation.to()));
+                        sdks.next().reset(relocation.to().host(), relocation.to().port());
                         sent++;
                     }
                 }
@@ -106,25 +84,25 @@ public record ConnectedClients(
         sorted(clients.get()).forEach(one -> json.object(one.id(), members -> show(members, one)));
     }
 
-    private static void show(JsonWriter json, Client client) {
+    private static void show(JsonWriter json, ClientConnection client) {
         json.flag("traced", false)
                 .object(
                         "abilityTable",
-                        table -> client.clientInfo().abilities().forEach(table::flag))
+                        table -> client.abilities().orElse(Map.of()).forEach(table::flag))
                 .object("metaInfo", info -> writeMetaInfo(info, client));
     }
 
-    private static void writeMetaInfo(JsonWriter json, Client client) {
-        ClientInfo info = client.clientInfo();
+    private static void writeMetaInfo(JsonWriter json, ClientConnection client) {
+
         json.text("connectType", "GRPC")
-                .text("clientIp", info.ip())
+                .text("clientIp", client.clientIp())
                 .text("remoteIp", client.remote().getAddress().getHostAddress())
                 .number("remotePort", client.remote().getPort())
-                .text("version", info.version())
+                .text("version", client.clientVersion())
                 .text("connectionId", client.id())
-                .text("appName", info.labels().getOrDefault("AppName", ""))
-                .text("namespaceId", info.namespace())
-                .texts("labels", info.labels())
+                .text("appName", client.labels().getOrDefault("AppName", ""))
+                .text("namespaceId", client.namespace())
+                .texts("labels", client.labels())
                 .flag("sdkSource", isSdk(client));
     }
 
@@ -174,13 +152,19 @@ public record ConnectedClients(
      * clients to reconnect.
      */
     public void keep(int count, Optional<NodeAddress> target) {
-        List<Client> all = clients.get();
+        List<ClientConnection> all = clients.get();
         long sdks = all.stream().filter(ConnectedClients::isSdk).count();
-        sdks(all).limit(Math.max(0, sdks - count)).forEach(client -> client.reset(target));
+        sdks(all).limit(Math.max(0, sdks - count)).forEach(client -> move(client, target));
+    }
+
+    /** Asks a client to reconnect. Without a target, the client chooses another node itself. */
+    private static void move(ClientConnection client, Optional<NodeAddress> target) {
+        client.reset(
+                target.map(NodeAddress::host).orElse(""), target.map(NodeAddress::port).orElse(0));
     }
 
     /** Returns the SDK clients, oldest connection first. */
-    private static Stream<Client> sdks(List<Client> clients) {
+    private static Stream<ClientConnection> sdks(List<ClientConnection> clients) {
         return sorted(clients).stream().filter(ConnectedClients::isSdk);
     }
 
@@ -231,7 +215,7 @@ public record ConnectedClients(
     public void reset(String id, Optional<NodeAddress> target) {
         clients.get().stream()
                 .filter(client -> client.id().equals(id))
-                .forEach(client -> client.reset(target));
+                .forEach(client -> move(client, target));
     }
 
     /** Parses a node address. Fails with {@code Invalid} unless it has the form {@code ip:port}. */
@@ -252,15 +236,15 @@ public record ConnectedClients(
      * Sorts clients by their connection time. Sorting by id does this, because an id begins with
      * the connection time.
      */
-    private static List<Client> sorted(List<Client> clients) {
-        return clients.stream().sorted(Comparator.comparing(Client::id)).toList();
+    private static List<ClientConnection> sorted(List<ClientConnection> clients) {
+        return clients.stream().sorted(Comparator.comparing(ClientConnection::id)).toList();
     }
 
     /**
      * Returns whether a client is a Nacos SDK, according to its label {@code source}. A client
      * without that label counts as an SDK.
      */
-    private static boolean isSdk(Client client) {
-        return client.clientInfo().labels().getOrDefault("source", SDK).equals(SDK);
+    private static boolean isSdk(ClientConnection client) {
+        return client.labels().getOrDefault("source", SDK).equals(SDK);
     }
 }

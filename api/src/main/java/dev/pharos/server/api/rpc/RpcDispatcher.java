@@ -23,6 +23,7 @@ import dev.pharos.server.service.naming.SubscriptionService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Readiness;
+import dev.pharos.server.spi.client.PushCounter;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.log.NamedRefusals;
@@ -59,16 +60,6 @@ public final class RpcDispatcher implements PayloadHandler {
      */
     private final ListEncoder listEncoder;
 
-    /**
-     * Counts the pushes of instance lists. Implementations must be thread-safe and must not block.
-     */
-    public interface Pushes {
-        void sent();
-
-        /** Counts a push that the client has acknowledged. */
-        void arrived(long tookMillis);
-    }
-
     /** Identifies the user of a request. Implementations must be thread-safe and must not block. */
     public interface PayloadAuthenticator {
         /**
@@ -102,7 +93,7 @@ public final class RpcDispatcher implements PayloadHandler {
             LockService locks,
             McpService mcpServers,
             AgentService agents,
-            Pushes pushes,
+            PushCounter pushes,
             PayloadAuthenticator authenticator) {}
 
     public RpcDispatcher(Services services) {

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.udp;
 
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.spi.client.PushCounter;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -8,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>Packet numbers stay below 2^53, because some clients parse them as floating-point numbers.
  */
-public final class PushStatistics {
+public final class PushStatistics implements PushCounter {
     private static final long NUMBERS_PER_MILLI = 1000;
 
     private final AtomicLong number;
@@ -25,7 +26,7 @@ public final class PushStatistics {
         this.number = new AtomicLong(nowMillis * NUMBERS_PER_MILLI);
     }
 
-    /** Counts a push that is sent now. */
+    @Override
     public void sent() {
         total.incrementAndGet();
     }
@@ -36,7 +37,7 @@ public final class PushStatistics {
         return number.incrementAndGet();
     }
 
-    /** Counts an acknowledged push. */
+    @Override
     public void arrived(long tookMillis) {
         succeed.incrementAndGet();
         costMillis.addAndGet(tookMillis);

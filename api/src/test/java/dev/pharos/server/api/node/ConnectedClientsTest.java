@@ -2,9 +2,8 @@ package dev.pharos.server.api.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.server.api.node.ConnectedClients.Client;
-import dev.pharos.server.api.node.ConnectedClients.ClientInfo;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.client.ClientConnection;
 import dev.pharos.server.spi.client.ClientDirectory.NodeLoad;
 import dev.pharos.server.spi.client.ClientDirectory.Relocation;
 import java.net.InetAddress;
@@ -53,7 +52,8 @@ final class ConnectedClientsTest {
     @Test
     void sendsEachClientToOneNode() {
         Map<String, NodeAddress> sent = new TreeMap<>();
-        List<Client> clients = List.of(client("3", sent), client("1", sent), client("2", sent));
+        List<ClientConnection> clients =
+                List.of(client("3", sent), client("1", sent), client("2", sent));
 
         int count =
                 ConnectedClients.connections(() -> node(0), () -> clients, List::of)
@@ -66,8 +66,8 @@ final class ConnectedClientsTest {
         assertThat(sent).containsExactly(Map.entry("1", node(1)), Map.entry("2", node(2)));
     }
 
-    private static Client client(String id, Map<String, NodeAddress> sent) {
-        return new Client() {
+    private static ClientConnection client(String id, Map<String, NodeAddress> sent) {
+        return new ClientConnection() {
             @Override
             public String id() {
                 return id;
@@ -79,13 +79,33 @@ final class ConnectedClientsTest {
             }
 
             @Override
-            public ClientInfo clientInfo() {
-                return new ClientInfo("127.0.0.1", "", "", Map.of(), Map.of());
+            public String clientIp() {
+                return "127.0.0.1";
             }
 
             @Override
-            public void reset(Optional<NodeAddress> target) {
-                assertThat(sent.put(id, target.orElseThrow())).isNull();
+            public String clientVersion() {
+                return "";
+            }
+
+            @Override
+            public String namespace() {
+                return "";
+            }
+
+            @Override
+            public Map<String, String> labels() {
+                return Map.of();
+            }
+
+            @Override
+            public Optional<Map<String, Boolean>> abilities() {
+                return Optional.empty();
+            }
+
+            @Override
+            public void reset(String host, int port) {
+                assertThat(sent.put(id, new NodeAddress(host, port))).isNull();
             }
         };
     }

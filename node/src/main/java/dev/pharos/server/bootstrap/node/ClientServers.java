@@ -77,26 +77,12 @@ record ClientServers(NodeCore node, EventLoops loops) {
                         locks,
                         services.mcpServers(),
                         services.agents(),
-                        counted(statistics),
+                        statistics,
                         new RpcAuthenticator(
                                 accounts.verifier(),
                                 accounts.access(),
                                 accounts.writer(),
                                 node.componentSettings.auth().clientLogins())));
-    }
-
-    private static RpcDispatcher.Pushes counted(PushStatistics statistics) {
-        return new RpcDispatcher.Pushes() {
-            @Override
-            public void sent() {
-                statistics.sent();
-            }
-
-            @Override
-            public void arrived(long tookMillis) {
-                statistics.arrived(tookMillis);
-            }
-        };
     }
 
     GrpcServer grpc(Optional<TlsPort> tls, PayloadHandler payloads) {

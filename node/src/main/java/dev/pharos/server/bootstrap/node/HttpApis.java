@@ -77,6 +77,7 @@ import dev.pharos.server.settings.SettingKey;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.client.ClientConnection;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.finding.Diagnosis;
 import java.util.ArrayList;
@@ -144,11 +145,7 @@ public final class HttpApis {
                                 .authentication(
                                         node.components.operator().map(OperatorAccess::token)));
 
-        Supplier<List<ConnectedClients.Client>> connected =
-                () ->
-                        payloads.connections().stream()
-                                .<ConnectedClients.Client>map(ReconnectableClient::new)
-                                .toList();
+        Supplier<List<ClientConnection>> connected = () -> List.copyOf(payloads.connections());
         ClientDirectory clients =
                 console.clientDirectory(
                         ConnectedClients.connections(node::address, connected, payloads::clients));

@@ -8,6 +8,7 @@ import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.auth.TokenKey;
 import dev.pharos.server.auth.TokenSigner;
 import dev.pharos.server.auth.TokenSigner.Claims;
+import dev.pharos.server.files.Sha256;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.SubjectMachine;
@@ -122,6 +123,6 @@ public final class SessionTokens {
      */
     static String mark(String passwordHash) {
         return Base64.getUrlEncoder()
-                .encodeToString(Arrays.copyOf(Secrets.digest(passwordHash), MARK_BYTES));
+                .encodeToString(Arrays.copyOf(Sha256.of(passwordHash), MARK_BYTES));
     }
 }
