@@ -7,9 +7,9 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
-import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.StateSnapshotCodec;
 import dev.pharos.server.cluster.codec.Subjects;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import dev.pharos.server.storage.CommonAccounts;
 import java.io.IOException;
@@ -60,11 +60,10 @@ record CommonAccountsFile(Path path) implements CommonAccounts {
         try {
             return StateSnapshotCodec.read(new ChecksummedFile(path, KIND), Subjects.STANDARD)
                     .access();
-        } catch (CodecException e) {
+        } catch (PhrasedException e) {
             LOG.warn(
-                    "{}: {}. This file records the last sync of accounts with the database. Without"
+                    "{}. This file records the last sync of accounts with the database. Without"
                             + " it, the node compares all accounts with the database again",
-                    path,
                     e.getMessage());
             return AccessView.EMPTY;
         }
