@@ -3,20 +3,18 @@ package dev.pharos.bench.connection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.testkit.client.GrpcEnvelope;
-import io.grpc.ManagedChannel;
-import io.grpc.MethodDescriptor;
 import io.netty.channel.EventLoopGroup;
+import io.netty.handler.codec.http2.Http2Headers;
 import java.io.ByteArrayOutputStream;
 
 /** Connection to the gRPC API of etcd 3, for its method {@code Put}. */
 public final class EtcdConnection implements LoadConnection {
-    private static final MethodDescriptor<byte[], byte[]> PUT =
-            GrpcEnvelope.UNARY.toBuilder().setFullMethodName("etcdserverpb.KV/Put").build();
+    private static final Http2Headers PUT = GrpcChannel.method("etcdserverpb.KV/Put");
 
-    private final ManagedChannel channel;
+    private final GrpcChannel channel;
 
     public EtcdConnection(EventLoopGroup loops, int port) {
-        channel = GrpcCalls.channel(loops, GrpcCalls.loopback(port));
+        channel = new GrpcChannel(loops, GrpcChannel.loopback(port));
     }
 
     /** Encodes {@code PutRequest{1: key, 2: value}}. */
@@ -29,11 +27,11 @@ public final class EtcdConnection implements LoadConnection {
 
     @Override
     public void send(byte[] request, Reply reply) {
-        GrpcCalls.send(channel, PUT, request, reply);
+        channel.send(PUT, request, reply);
     }
 
     @Override
     public void close() {
-        channel.shutdownNow();
+        channel.close();
     }
 }

@@ -2,13 +2,8 @@ package dev.pharos.bench.connection;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pharos.testkit.client.GrpcEnvelope;
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.Status;
 import io.netty.channel.EventLoopGroup;
+import io.netty.handler.codec.http2.Http2Headers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -28,31 +23,41 @@ public final class GrpcLoadConnection implements LoadConnection {
     private static final List<String> ACKNOWLEDGED =
             List.of("NotifySubscriber", "ConfigChangeNotify", "ClientDetection");
 
-    private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final ManagedChannel channel;
-    private final ClientCall<byte[], byte[]> stream;
+    private static final Http2Headers UNARY = GrpcChannel.method("Request/request");
+    private static final Http2Headers STREAM =
+            GrpcChannel.method("BiRequestStream/requestBiStream");
 
-    private GrpcLoadConnection(EventLoopGroup loops, InetSocketAddress address) {
-        channel = GrpcCalls.channel(loops, address);
-        stream = channel.newCall(GrpcEnvelope.STREAM, CallOptions.DEFAULT);
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> acknowledged = new CompletableFuture<>();
+    private final Consumer<byte[]> pushes;
+    private final GrpcChannel channel;
+    private final GrpcChannel.Call stream;
+
+    private GrpcLoadConnection(
+            EventLoopGroup loops, InetSocketAddress address, Consumer<byte[]> pushes) {
+        this.pushes = pushes;
+        this.channel = new GrpcChannel(loops, address);
+        this.stream = channel.new Call(this::pushed, (_, _) -> ended.complete(null));
     }
 
     /** Connects to a port of this machine. */
     public static GrpcLoadConnection open(EventLoopGroup loops, int port, Consumer<byte[]> pushes)
             throws Exception {
-        return open(loops, GrpcCalls.loopback(port), pushes);
+        return open(loops, GrpcChannel.loopback(port), pushes);
     }
 
     /** Connects, and blocks until the server accepts requests; throws if it does not. */
     public static GrpcLoadConnection open(
             EventLoopGroup loops, InetSocketAddress address, Consumer<byte[]> pushes)
             throws Exception {
-        GrpcLoadConnection connection = new GrpcLoadConnection(loops, address);
+        GrpcLoadConnection connection = new GrpcLoadConnection(loops, address, pushes);
         try {
             connection.ask(EncodedRequests.serverCheck());
-            CompletableFuture<Boolean> acknowledged = new CompletableFuture<>();
-            connection.startStream(pushes, acknowledged);
-            acknowledged.completeOnTimeout(false, SETTLE_MILLIS, TimeUnit.MILLISECONDS).get();
+            connection.channel.openStream(STREAM, EncodedRequests.setup(), connection.stream);
+            connection
+                    .acknowledged
+                    .completeOnTimeout(false, SETTLE_MILLIS, TimeUnit.MILLISECONDS)
+                    .get();
             return connection;
         } catch (Exception e) {
             connection.close();
@@ -60,37 +65,22 @@ public final class GrpcLoadConnection implements LoadConnection {
         }
     }
 
-    private void startStream(Consumer<byte[]> pushes, CompletableFuture<Boolean> acknowledged) {
-        stream.start(
-                new ClientCall.Listener<>() {
-                    @Override
-                    public void onMessage(byte[] message) {
-                        stream.request(1);
-                        if (ResponseBytes.isType(message, "SetupAckRequest")) {
-                            acknowledged.complete(true);
-                        }
-                        for (String subject : ACKNOWLEDGED) {
-                            if (ResponseBytes.isType(message, subject + "Request")) {
-                                String id = ResponseBytes.quotedAfter(message, "\"requestId\":\"");
-                                stream.sendMessage(EncodedRequests.acknowledgement(subject, id));
-                            }
-                        }
-                        pushes.accept(message);
-                    }
-
-                    @Override
-                    public void onClose(Status status, Metadata trailers) {
-                        ended.complete(null);
-                    }
-                },
-                new Metadata());
-        stream.request(2);
-        stream.sendMessage(EncodedRequests.setup());
+    private void pushed(byte[] message) {
+        if (!acknowledged.isDone() && ResponseBytes.isType(message, "SetupAckRequest")) {
+            acknowledged.complete(true);
+        }
+        for (String subject : ACKNOWLEDGED) {
+            if (ResponseBytes.isType(message, subject)) {
+                String id = ResponseBytes.quotedAfter(message, "\"requestId\":\"");
+                stream.answer(EncodedRequests.acknowledgement(subject, id));
+            }
+        }
+        pushes.accept(message);
     }
 
     @Override
     public void send(byte[] request, Reply reply) {
-        GrpcCalls.send(channel, GrpcEnvelope.UNARY, request, reply);
+        channel.send(UNARY, request, reply);
     }
 
     /** Sends a request and waits for its answer; throws unless that reports success. */
@@ -109,6 +99,6 @@ public final class GrpcLoadConnection implements LoadConnection {
 
     @Override
     public void close() {
-        channel.shutdownNow();
+        channel.close();
     }
 }

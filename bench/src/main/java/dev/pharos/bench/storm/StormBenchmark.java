@@ -10,6 +10,7 @@ import io.netty.channel.nio.NioIoHandler;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -30,10 +31,12 @@ public final class StormBenchmark {
     private static final int STARTING = 50;
 
     private final PharosNodes nodes;
+    private final StormConnector connector;
     private final List<StormClient> clients = new ArrayList<>();
     private boolean isSound = true;
 
-    private StormBenchmark(PharosNodes nodes) {
+    private StormBenchmark(PharosNodes nodes, StormConnector connector) {
+        this.connector = connector;
         this.nodes = nodes;
     }
 
@@ -43,9 +46,9 @@ public final class StormBenchmark {
         int code = 1;
         try (PharosNodes nodes = new PharosNodes(loops, arguments[0], Path.of(arguments[1]))) {
             ResultPrinter.print("load average before: %s", List.of(ProcessStats.loadAverage()));
-            StormBenchmark benchmark = new StormBenchmark(nodes);
+            StormBenchmark benchmark = new StormBenchmark(nodes, new StormConnector(loops));
             nodes.startAll();
-            benchmark.startClients(loops, Integer.parseInt(arguments[2]) / StormClient.INSTANCES);
+            benchmark.startClients(Integer.parseInt(arguments[2]) / StormClient.INSTANCES);
             benchmark.killFollower();
             benchmark.killAll();
             code = benchmark.isSound ? 0 : 1;
@@ -55,13 +58,13 @@ public final class StormBenchmark {
         System.exit(code); // the clients would reconnect forever
     }
 
-    private void startClients(EventLoopGroup loops, int services) throws Exception {
+    private void startClients(int services) throws Exception {
         for (int i = 0; i < services; i++) {
             publish(0, StormClient.SHARED + "-" + i, "x".repeat(1_000));
         }
         publish(0, StormClient.SHARED, "start");
-        StormConnector connector = new StormConnector(loops);
-        long begin = System.nanoTime();
+
+        Stopwatch begin = new Stopwatch(nodes, connector);
         for (int i = 0; i < services * StormClient.INSTANCES; i++) {
             clients.add(new StormClient(connector, i, services));
             Thread.startVirtualThread(clients.getLast());
@@ -69,16 +72,15 @@ public final class StormBenchmark {
                 TimeUnit.MILLISECONDS.sleep(100);
             }
         }
-        ResultPrinter.print(
-                "%d clients are current (registered, all lists and contents) after %.1f s",
-                List.of(clients.size(), awaitCurrent("start", begin)));
+        awaitCurrent("start", begin);
+        begin.print(clients.size() + " clients start");
         TimeUnit.SECONDS.sleep(2); // pushes from the time when lists were growing
         clients.forEach(StormClient::drainShortLists);
     }
 
     private void killFollower() throws Exception {
         PharosNodes.Leader before = nodes.leader();
-        long begin = System.nanoTime();
+        Stopwatch begin = new Stopwatch(nodes, connector);
         nodes.kill((before.node() + 1) % ThreeMembers.SIZE);
         measure("one follower killed", before.node(), begin);
         nodes.startAll();
@@ -87,7 +89,7 @@ public final class StormBenchmark {
     }
 
     private void killAll() throws Exception {
-        long begin = System.nanoTime();
+        Stopwatch begin = new Stopwatch(nodes, connector);
         nodes.killAll();
         nodes.startAll();
         PharosNodes.Leader elected = nodes.leader();
@@ -96,13 +98,11 @@ public final class StormBenchmark {
     }
 
     /** Changes the shared configuration, and reports when all clients have it and their lists. */
-    private void measure(String event, int node, long beginNanos) throws InterruptedException {
+    private void measure(String event, int node, Stopwatch begin) throws InterruptedException {
         publish(node, StormClient.SHARED, event);
-        double seconds = awaitCurrent(event, beginNanos);
-        TimeUnit.SECONDS.sleep(Math.max(WATCH_SECONDS - (long) seconds, WATCH_SECONDS / 2));
-        ResultPrinter.print(
-                "%s: all clients current after %.1f s; highest RSS of a node %.0f MB",
-                List.of(event, seconds, nodes.peakMegabytes()));
+        awaitCurrent(event, begin);
+        begin.print(event);
+        TimeUnit.SECONDS.sleep(Math.max(WATCH_SECONDS - (long) begin.seconds(), WATCH_SECONDS / 2));
     }
 
     /** Reports whether lists were complete and the leader has stayed, since the last call. */
@@ -111,9 +111,10 @@ public final class StormBenchmark {
         PharosNodes.Leader now = nodes.leader();
         isSound &= shortLists == 0 && now.equals(before);
         ResultPrinter.print(
-                "  %d lists lacked an instance; the leader %s",
+                "  %d lists lacked an instance; highest RSS of a node %.0f MB; the leader %s",
                 List.of(
                         shortLists,
+                        nodes.peakMegabytes(),
                         now.equals(before) ? "stayed" : "CHANGED: " + before + " to " + now));
     }
 
@@ -127,19 +128,17 @@ public final class StormBenchmark {
         }
     }
 
-    /** Returns the seconds from {@code beginNanos} until every client is current. */
-    private double awaitCurrent(String content, long beginNanos) throws InterruptedException {
+    /** Waits until every client is current. */
+    private void awaitCurrent(String content, Stopwatch begin) throws InterruptedException {
         while (true) {
-            List<StormClient> behind =
-                    clients.stream().filter(client -> !client.isCurrent(content)).toList();
-            double seconds = (System.nanoTime() - beginNanos) / 1e9;
+            Optional<StormClient> behind =
+                    clients.stream().filter(client -> !client.isCurrent(content)).findFirst();
             if (behind.isEmpty()) {
-                return seconds;
+                return;
             }
-            if (seconds > CURRENT_SECONDS_MAX) {
+            if (begin.seconds() > CURRENT_SECONDS_MAX) {
                 throw new IllegalStateException(
-                        "%d clients are not current after %.0f s, such as %s"
-                                .formatted(behind.size(), seconds, behind.getFirst()));
+                        "not current after %.0f s: %s".formatted(begin.seconds(), behind.get()));
             }
             TimeUnit.MILLISECONDS.sleep(200);
         }
