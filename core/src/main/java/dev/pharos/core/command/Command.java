@@ -10,8 +10,9 @@ public interface Command<O extends Outcome> {
     /**
      * Returns what this command requires and how it is logged.
      *
-     * <p>Never give a fallback for unlisted commands. Each new command must declare its own feature
-     * level, or it could be sent to older releases that cannot read it.
+     * <p>Do not add a {@code default} branch to the switches that implement this method. Each new
+     * command must declare its own feature level, or it could be sent to older releases that cannot
+     * read it.
      */
     Declaration declaration();
 

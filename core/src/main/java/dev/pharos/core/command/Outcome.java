@@ -19,7 +19,8 @@ public interface Outcome {
 
     /**
      * Runs a change of a state. The change refuses its command by throwing a {@link
-     * FaultException}.
+     * FaultException}. It must throw before it changes anything, because this method undoes
+     * nothing.
      */
     static Outcome of(Runnable change) {
         try {

@@ -124,6 +124,11 @@ public final class ImmutableTreeMap<K extends Comparable<? super K>, V> {
         compare(root, other.root, before, after);
     }
 
+    /** Compares two maps in constant time. False means that they may differ. */
+    public boolean isKnownSame(ImmutableTreeMap<K, V> other) {
+        return root == other.root;
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof ImmutableTreeMap<?, ?> map

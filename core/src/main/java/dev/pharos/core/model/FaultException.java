@@ -3,8 +3,8 @@ package dev.pharos.core.model;
 import java.util.Optional;
 
 /**
- * The exception that services and their adapters throw to report a {@link Fault}. The state
- * machines in {@code core} return it as the outcome of a command.
+ * The exception that services and their adapters throw to report a {@link Fault}. A state machine
+ * in {@code core} catches it, and returns the fault as the outcome of the command.
  */
 public final class FaultException extends RuntimeException implements Phrase.Source {
     private static final long serialVersionUID = 1L;

@@ -165,12 +165,12 @@ public final class InstanceList extends AbstractList<Instance> {
     }
 
     /**
-     * Quickly checks whether a later list has the same instances. A result of true is certain. A
-     * result of false is not, because the internal maps are only compared with {@code ==}.
+     * Quickly checks whether a later list has the same instances. False means that the lists may
+     * differ.
      */
     boolean sharesAllWith(InstanceList later) {
-        return ephemeral == later.ephemeral
-                && persistent == later.persistent
+        return ephemeral.isKnownSame(later.ephemeral)
+                && persistent.isKnownSame(later.persistent)
                 && published.equals(later.published);
     }
 

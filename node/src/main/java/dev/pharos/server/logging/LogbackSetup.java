@@ -59,9 +59,9 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
     }
 
     /**
-     * Lets only warnings and errors reach standard error, and none of the JRaft library. Pharos
-     * reports the important events itself, with a remedy. All JRaft messages are still written to
-     * {@code alipay-jraft.log}.
+     * Lets only warnings and errors reach standard error. Messages of the JRaft library never reach
+     * it. Pharos reports the important events itself, with a remedy. All JRaft messages are still
+     * written to {@code alipay-jraft.log}.
      */
     private static final class OwnWarnings extends Filter<ILoggingEvent> {
         @Override

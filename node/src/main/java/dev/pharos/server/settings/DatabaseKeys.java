@@ -162,8 +162,8 @@ final class DatabaseKeys {
     }
 
     /**
-     * Returns whether a database would get this setting. The variables of Nacos' container image
-     * have no effect if {@code db.url.0} is set.
+     * Returns whether this setting takes effect when the node uses a database. The variables of
+     * Nacos' container image have no effect if {@code db.url.0} is set.
      */
     boolean isRead(String written) {
         return isNamed(written) && (!ImageDatabase.isVariable(written) || url(0).isEmpty());

@@ -15,7 +15,7 @@ public record GivenSetting(
         SettingSource source, SettingSource.Entry entry, String key, String value, Phrase ignored) {
     private static final Phrase NO_EFFECT = new Phrase("has no effect");
 
-    /** Creates a setting that has no effect. The methods below give it one. */
+    /** Creates a setting that is marked as ignored. */
     GivenSetting(SettingSource source, SettingSource.Entry entry) {
         this(source, entry, "", "", NO_EFFECT);
     }

@@ -327,8 +327,7 @@ public record LoadedSettings(
                 }
                 String value = filled(key, found, placeholders);
                 // Empty environment variables are ignored, because in containers they are often
-                // empty
-                // by accident.
+                // empty by accident.
                 boolean mayBeEmpty =
                         key.trait() == SettingKey.Trait.ACCEPTS_EMPTY
                                 && found.source().kind() != SettingSource.Kind.ENVIRONMENT;

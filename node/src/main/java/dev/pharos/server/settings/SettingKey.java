@@ -205,7 +205,7 @@ public record SettingKey<T>(
         return isSecret() && !written.isEmpty() ? "******" : LookalikeCharacters.visible(written);
     }
 
-    /** Written by hand, because the JVM would need time at startup to generate it. */
+    /** Written by hand, because generating the {@code equals} of a record slows down the start. */
     @Override
     public boolean equals(Object other) {
         return other instanceof SettingKey<?> key && name.equals(key.name);

@@ -28,7 +28,7 @@ final class RolePermissions {
 
     List<Permission> of(AccessView view, List<String> roles) {
         Collected current = collected;
-        if (current.permissions() != view.permissions()
+        if (!current.permissions().isKnownSame(view.permissions())
                 || current.byRoles().size() > COMBINATIONS_MAX) {
             current = new Collected(view);
             collected = current;

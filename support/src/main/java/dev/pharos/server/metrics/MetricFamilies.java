@@ -16,7 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Collects the values of one request for metrics. A metric appears with its first value. */
+/** Collects the metrics for one scrape. A metric appears with its first value. */
 final class MetricFamilies {
     private final Map<String, GaugeSnapshot.Builder> gauges = new HashMap<>();
     private final Map<String, CounterSnapshot.Builder> counters = new HashMap<>();

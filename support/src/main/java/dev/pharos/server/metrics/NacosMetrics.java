@@ -10,7 +10,9 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -111,7 +113,13 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         timer.set(config("notifyRt"), meters.push().configs().snapshot());
 
         Family<HistogramValues> http = all.timer("http_server_requests_seconds", "HTTP requests");
-        requests.http().forEach((call, values) -> http.set(httpLabels(call), values));
+        // The console port has the same routes under another context path.
+        Map<Labels, HistogramValues> byLabels = new HashMap<>();
+        requests.http()
+                .forEach(
+                        (call, values) ->
+                                byLabels.merge(httpLabels(call), values, HistogramValues::plus));
+        byLabels.forEach(http::set);
         Family<HistogramValues> rpc = all.timer("grpc_server_requests_seconds", "gRPC requests");
         requests.rpc().forEach((request, values) -> rpc.set(rpcLabels(request), values));
         Family<Long> dns = all.counter("pharos_dns_queries", "DNS queries by result");

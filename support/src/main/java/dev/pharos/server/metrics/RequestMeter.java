@@ -85,7 +85,9 @@ public final class RequestMeter {
                 request -> types.contains(request.type));
     }
 
-    /** Counts the configuration requests whose HTTP status or gRPC error code is one of these. */
+    /**
+     * Counts the configuration requests whose HTTP status or gRPC error code matches the predicate.
+     */
     long configErrors(IntPredicate codes) {
         return sum(
                         call -> codes.test(call.status) && uri(call).startsWith("/v1/cs/"),

@@ -156,9 +156,8 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
         try {
             task.run();
         } catch (Throwable failure) {
-            // Catch everything, because no caller on this thread could handle the failure. The
-            // shutdown
-            // interrupts running tasks, so failures after it are expected.
+            // Catch everything, because no caller on this thread could handle the failure.
+            // The shutdown interrupts running tasks, so failures after it are expected.
             if (!virtualThreads.isShutdown()) {
                 broken.accept("tasks", failure);
             }

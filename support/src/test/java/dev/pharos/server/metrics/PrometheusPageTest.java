@@ -71,6 +71,23 @@ final class PrometheusPageTest {
     }
 
     @Test
+    void addsUpTheSameRouteOfTheMainPortAndOfTheConsolePort() {
+        meters.requests().http("GET", "/nacos/actuator/health", 200, 1);
+        meters.requests().http("GET", "/actuator/health", 200, 1);
+
+        assertThat(
+                        text().lines()
+                                .filter(
+                                        line ->
+                                                line.startsWith(
+                                                        "http_server_requests_seconds_count")))
+                .singleElement()
+                .asString()
+                .contains("/actuator/health")
+                .matches(".* 2(\\.0)?");
+    }
+
+    @Test
     void reportsHealthAndCountsFindingsByCode() {
         assertThat(text().lines())
                 .contains(

@@ -84,13 +84,13 @@ public final class OfflineNode implements AutoCloseable {
             DurableStorage.Factory storage = () -> DataFolderStorage.open(raft, Optional.empty());
             Optional<LoadedSettings> loaded = database.read();
             if (loaded.isPresent()) {
-                Findings unread = new FindingRegistry();
+                Findings ignored = new FindingRegistry();
                 storage =
                         new DatabaseStorage.Options(
                                         loaded.get(),
                                         folder.path(),
                                         policy,
-                                        unread,
+                                        ignored,
                                         Optional.empty())
                                 .over(storage);
             }
@@ -103,6 +103,9 @@ public final class OfflineNode implements AutoCloseable {
             throw e instanceof ConflictException conflict
                     ? conflict
                     : new PhrasedException(message, e);
+        } catch (RuntimeException e) {
+            close();
+            throw e;
         }
     }
 

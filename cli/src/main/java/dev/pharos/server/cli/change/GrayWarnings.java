@@ -129,10 +129,9 @@ public record GrayWarnings(NodeCommand command) {
             return List.of(
                     new Phrase(
                                     "pharos: warning: cannot check whether gray releases exist. If"
-                                            + " one"
-                                            + " exists, its clients may get a different content."
-                                            + " The"
-                                            + " check failed with: {reason}")
+                                            + " one exists, its clients may get a different"
+                                            + " content."
+                                            + " The check failed with: {reason}")
                             .with("reason", Phrase.messageOf(failure)));
         }
     }

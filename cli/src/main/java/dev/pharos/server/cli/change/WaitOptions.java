@@ -92,7 +92,10 @@ public final class WaitOptions {
         return result.failure().isPresent() ? ExitCodes.NEGATIVE : 0;
     }
 
-    /** Works like the method above, for a command that has published or released a request. */
+    /**
+     * Waits for the listeners of a request that was published or released as a gray release, and
+     * returns the exit code.
+     */
     public int finish(NodeCommand command, RequestSummary request, Consumer<JsonWriter> members)
             throws IOException {
         return finish(DeliveryWait.ofRequest(command.ops(), request), command, members);

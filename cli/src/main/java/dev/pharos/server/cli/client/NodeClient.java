@@ -104,8 +104,8 @@ public final class NodeClient {
         }
 
         /**
-         * Returns an empty object if the body has no envelope. It may come from a proxy, for
-         * example.
+         * Returns the envelope in the body. Returns an empty object for any other body, such as the
+         * error page of a proxy.
          */
         private static JsonObject envelopeIn(String body) {
             return body.startsWith(ENVELOPE_START)

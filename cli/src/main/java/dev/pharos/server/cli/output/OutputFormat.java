@@ -72,7 +72,7 @@ public class OutputFormat {
         err().println(escape(text));
     }
 
-    /** Prints a note that names the first of these files. Prints nothing if there are none. */
+    /** Prints a note that names up to ten of these files. Prints nothing if there are none. */
     public void noteSome(Phrase message, List<String> files) {
         if (!files.isEmpty()) {
             int others = files.size() - NAMED_MAX;

@@ -30,7 +30,10 @@ final class AccessCodec {
     static final int PERMISSION = 11;
     private static final int CODED = 118;
 
-    /** The format of a command after its author and its time, with which every command begins. */
+    /**
+     * Every access command begins with its author and its time. This is the format of the remaining
+     * fields.
+     */
     private interface Signed<C> {
         C fields(Fields<C> io, Author by, long at);
     }

@@ -44,7 +44,10 @@ public final class CommandBatchCodec {
         codec.commands().write(out, codec.subject().commands().cast(command));
     }
 
-    /** Builds an entry from encoded commands. The array of the buffer has exactly this entry. */
+    /**
+     * Builds an entry from encoded commands. The backing array of the buffer contains only this
+     * entry.
+     */
     public static ByteBuffer entry(ProposalId proposal, List<byte[]> commands) {
         int size = 1 + 2 * Long.BYTES + Integer.BYTES;
         for (byte[] command : commands) {

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * Binary format of the parts of configurations. Every publication and every start handles them, so
- * both directions are written by hand.
+ * Binary format of the parts of configurations. Every publication and every start uses these
+ * fields, so the code that reads and writes them is written by hand for speed.
  */
 public final class ConfigFields {
     public static final Format<ConfigKey> KEY = Format.of(ConfigFields::key, ConfigFields::key);

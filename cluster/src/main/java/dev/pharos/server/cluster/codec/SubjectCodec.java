@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.codec;
 
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Subject;
+import dev.pharos.core.model.Invariant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -49,7 +50,7 @@ public final class SubjectCodec<C extends Command<?>, V> {
         isSecret = true;
     }
 
-    /** Returns the commands by their type numbers. Add each command of the subject to them. */
+    /** Returns the table of command formats. Add every command of the subject to this table. */
     public Variants<C> commands() {
         return commands;
     }
@@ -81,7 +82,7 @@ public final class SubjectCodec<C extends Command<?>, V> {
     }
 
     void readWith(int kind, BiFunction<V, ByteReader, V> reader) {
-        partReaders.put(kind, reader);
+        Invariant.check(partReaders.put(kind, reader) == null, "a codec uses each number once");
     }
 
     Subject<C, V> subject() {

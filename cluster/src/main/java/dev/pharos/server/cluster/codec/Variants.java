@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.codec;
 
+import dev.pharos.core.model.Invariant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -36,8 +37,12 @@ public final class Variants<T> {
         addIf(number, type, _ -> true, format);
     }
 
-    /** Adds a number for some values of a type. A value gets the first number that fits. */
+    /**
+     * Adds a variant for the values that meet a condition. A value is written with the first
+     * variant that matches.
+     */
     <V extends T> void addIf(int number, Class<V> type, Predicate<V> condition, Format<V> format) {
+        Invariant.check(!numbers.get(number), "a codec uses each number once");
         all.add(new Variant<>(number, type, condition, format));
         numbers.set(number);
     }

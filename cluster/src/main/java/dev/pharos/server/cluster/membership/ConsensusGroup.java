@@ -37,8 +37,8 @@ public interface ConsensusGroup {
 
     /**
      * Adds, removes or replaces a member. A new node is first a learner. Once it has caught up, a
-     * single change makes it a voter, and removes the member that it replaces. Adding a member and
-     * removing a stranger do nothing.
+     * single change makes it a voter, and removes the member that it replaces. The call does
+     * nothing if the node to add is already a member, or if the node to remove is not a member.
      *
      * <p>Only one membership change can run at a time. The call fails if this node is not the
      * leader, has no majority, or starts another change before this change ends. A failed call can

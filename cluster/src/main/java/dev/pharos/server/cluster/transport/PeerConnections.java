@@ -303,7 +303,8 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
     }
 
     /**
-     * Adds a connection. If there are several to one node, its messages use the first connection.
+     * Adds a connection. If several connections lead to one node, messages to that node use the
+     * first connection.
      */
     void opened(NodeId node, OutboundConnection outboundConnection) {
         open.put(outboundConnection, node);

@@ -126,7 +126,9 @@ final class PeerListener {
     }
 
     private void connected(Channel channel) {
-        context.settings().tls().ifPresent(tls -> tls.accept(channel));
+        if (context.settings().tls().isPresent()) {
+            context.settings().tls().get().accept(channel);
+        }
         InboundConnection connection = new InboundConnection(context, this, channel);
         connections.add(connection);
         pending.add(channel, ((InetSocketAddress) channel.remoteAddress()).getAddress());

@@ -1,5 +1,7 @@
 package dev.pharos.server.cluster.query;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.HealthCheckState;
@@ -111,7 +113,7 @@ public final class ClusterParsers {
         Prober.Outcome check = new Prober.Outcome(HealthCheckState.Result.REFUSED, 500);
         List<Function<ByteReader, ?>> readers = new ArrayList<>();
         List<Consumer<ByteWriter>> samples = new ArrayList<>();
-        for (EventReason reason :
+        List<EventReason> reasons =
                 List.of(
                         new EventReason.Requested(Caller.NODE, "c"),
                         new EventReason.NoHeartbeat(1, true),
@@ -120,7 +122,9 @@ public final class ClusterParsers {
                         new EventReason.Checked(check),
                         new EventReason.Replicated(NODE, true),
                         new EventReason.ProbablyNoHeartbeat(NODE),
-                        EventReason.Plain.HEARTBEAT)) {
+                        EventReason.Plain.HEARTBEAT);
+        assertThat(reasons).hasSameSizeAs(EventReason.class.getPermittedSubclasses());
+        for (EventReason reason : reasons) {
             InstanceEvent event = new InstanceEvent(1, address, InstanceEvent.Kind.REMOVED, reason);
             Format<InstanceEvent> format = io -> InstanceRecordFields.event(io, 0);
             readers.add(format::read);

@@ -287,6 +287,8 @@ public final class ClusterRuntime implements AutoCloseable {
         agreement.close();
         membership.close();
         connections.close();
-        tls.ifPresent(TlsPort::close);
+        if (tls.isPresent()) {
+            tls.get().close();
+        }
     }
 }

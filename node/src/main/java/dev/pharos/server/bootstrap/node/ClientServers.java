@@ -54,7 +54,9 @@ record ClientServers(NodeCore node, EventLoops loops) {
     Optional<TlsPort> openTls(Optional<TlsSettings> port, TlsPort.Protocol protocol)
             throws IOException {
         Optional<TlsPort> tls = TlsPorts.open(node.runtime, port, protocol, node.findings);
-        tls.ifPresent(open -> node.onClose(open::close));
+        if (tls.isPresent()) {
+            node.onClose(tls.get()::close);
+        }
         return tls;
     }
 

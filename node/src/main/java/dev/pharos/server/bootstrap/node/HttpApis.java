@@ -285,7 +285,7 @@ public final class HttpApis {
                 node.readiness::unreadyReason,
                 findings,
                 console.diagnosis::notSharing,
-                () -> node.address().toString());
+                () -> node.view.recent().ownNode().address().toString());
     }
 
     /**

@@ -246,9 +246,7 @@ final class NodeCore {
         return view.now().ownNode().address();
     }
 
-    /**
-     * Returns a writer for the Raft log, which records its decisions in the log file of a topic.
-     */
+    /** Returns a writer for the Raft log. It logs each command in the log file of {@code topic}. */
     CommandWriter writer(String topic) {
         return new CommandWriter(
                 log.services(), services.accounts().access(), new DecisionLog(topic));

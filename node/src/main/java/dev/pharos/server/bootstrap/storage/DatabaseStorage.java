@@ -137,9 +137,10 @@ public record DatabaseStorage(
         // the rest of this method.
         DatabaseStore configs = open(runtime, state);
         var settings = new ComponentSettings(options.loaded().settings());
-        var unheard = new PushDispatcher(runtime, settings.push(), PushMeter.fresh());
+        var withoutClients = new PushDispatcher(runtime, settings.push(), PushMeter.fresh());
         var configsOfFolder =
-                new ConfigStateMachine(runtime, settings.state(), unheard, disk.historyStore());
+                new ConfigStateMachine(
+                        runtime, settings.state(), withoutClients, disk.historyStore());
         StateMachines ofFolder = state.with(configsOfFolder);
         ofFolder.announceChanges(false);
         NacosAccounts accounts =

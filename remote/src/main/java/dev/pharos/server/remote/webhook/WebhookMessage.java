@@ -39,8 +39,11 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
     static WebhookMessage of(
             Webhook webhook, List<WebhookEvent> events, ConsoleLinks links, long nowMillis) {
         int bytesMax = webhook.format() == Webhook.Format.WECOM ? WECOM_BYTES_MAX : CHAT_BYTES_MAX;
-        ChatText chat = new ChatText(webhook, links);
-        return of(webhook, events, links, chat.of(events, bytesMax), nowMillis);
+        String text =
+                webhook.format() == Webhook.Format.JSON
+                        ? ""
+                        : new ChatText(webhook, links).of(events, bytesMax);
+        return of(webhook, events, links, text, nowMillis);
     }
 
     /**

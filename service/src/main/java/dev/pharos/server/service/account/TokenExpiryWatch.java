@@ -21,7 +21,7 @@ public record TokenExpiryWatch(Supplier<AccessView> accounts, Findings findings)
      * Updates the findings. The finding of a token stays after the expiry, because its clients are
      * then refused.
      */
-    public void check(long nowMillis) {
+    public synchronized void check(long nowMillis) {
         FindingKind kind = FindingKind.TOKEN_EXPIRES;
         findings.replace(
                 kind,

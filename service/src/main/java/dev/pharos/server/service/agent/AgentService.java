@@ -28,8 +28,8 @@ import java.util.function.Predicate;
  * agent {@code a-b} in version {@code 1} has the same key as agent {@code a} in version {@code
  * b-1}. Users may also publish unrelated configurations in the groups that hold the agents.
  *
- * <p>Errors are reported as a {@code FaultException}. Methods that return a stage fail the stage,
- * and the other methods throw. The class is thread-safe and never blocks.
+ * <p>Errors are reported as a {@code FaultException}, which is either thrown or fails the returned
+ * stage. The class is thread-safe and never blocks.
  */
 public record AgentService(VersionStore store, VersionEndpoints endpoints, AgentFormat format) {
     private static final List<String> INDEX_TAGS = List.of("nacos.internal.config=agent");

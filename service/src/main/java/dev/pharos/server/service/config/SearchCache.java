@@ -46,7 +46,7 @@ final class SearchCache {
         }
         SoftReference<Result> reference = cache.get(search);
         Result cached = reference == null ? null : reference.get();
-        if (cached != null && cached.searched() == all) {
+        if (cached != null && cached.searched().isKnownSame(all)) {
             return cached.found();
         }
         List<Configuration> found = scan(search, versions);

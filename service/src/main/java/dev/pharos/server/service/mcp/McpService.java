@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 /**
  * The registry of MCP servers, which are stored as configurations.
  *
- * <p>Errors are reported as a {@code FaultException}, which fails the returned stage or is thrown
- * by methods without a stage. The class is thread-safe and never blocks.
+ * <p>Errors are reported as a {@code FaultException}, which is either thrown or fails the returned
+ * stage. The class is thread-safe and never blocks.
  */
 public final class McpService {
     private final VersionStore versions;

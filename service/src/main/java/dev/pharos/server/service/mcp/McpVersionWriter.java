@@ -199,7 +199,7 @@ record McpVersionWriter(
             versions.writeSingly(caller, removals);
             removeServices(caller, services);
         } catch (FaultException _) {
-            // The caller gets the reason why the publication was refused.
+            // Ignore this failure, so that the caller gets the original error.
         }
     }
 

@@ -77,8 +77,8 @@ public final class MemoryGauge {
     }
 
     /**
-     * Starts {@code work} if there is enough memory for it, or if it needs no additional memory. If
-     * there is not, the returned stage fails with {@code Unavailable}.
+     * Starts {@code work} if it needs no additional memory, or if enough memory is free. Otherwise
+     * the returned stage fails with {@code Unavailable}.
      *
      * @param replaced returns how many of the {@code added} bytes only replace existing data. It is
      *     called only when the memory is nearly full.

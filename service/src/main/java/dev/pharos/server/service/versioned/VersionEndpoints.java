@@ -114,7 +114,7 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
             deregister(caller, service, given(service));
             StageFailures.await(catalog.remove(caller, service));
         } catch (FaultException _) {
-            // The version is gone, even if its service has to stay.
+            // The version is already removed. Its service stays if it still has instances.
         }
     }
 

@@ -38,7 +38,7 @@ final class HistoryPurger implements AutoCloseable {
         }
     }
 
-    /** Repeats a step for as long as it returns that there may be more to delete. */
+    /** Repeats a step until it returns false, which means that nothing is left to delete. */
     private void repeat(Session session, Session.Task<Boolean> step) throws SQLException {
         boolean hasMore = true;
         while (hasMore && !closed) {

@@ -379,7 +379,7 @@ public final class Session implements AutoCloseable {
         return !query(sql, _ -> true).isEmpty();
     }
 
-    /** Returns whether there is a query, and it finds a row. */
+    /** Returns whether the query finds a row. Returns false if {@code sql} is empty. */
     public boolean hasRows(Optional<String> sql) throws SQLException {
         return sql.isPresent() && hasRows(sql.get());
     }

@@ -108,7 +108,7 @@ public final class TableColumns {
                                         .with("table", table));
     }
 
-    /** Fails if a required table or key is missing. Somebody may be loading a dump. */
+    /** Fails if a required table or key is missing, as happens while somebody loads a dump. */
     public void requireComplete() throws SQLException {
         failIfPresent(lack());
     }

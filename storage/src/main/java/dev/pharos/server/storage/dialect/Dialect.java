@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 
 /**
  * The SQL that differs between MySQL and PostgreSQL. {@link SqlErrors} has the differences in error
- * codes, and {@link DatabaseAddress} has the differences in URLs.
+ * codes, and {@link DatabaseAddress} has the differences in URLs. Many methods only test for {@link
+ * #MYSQL}, so check each method if you add a dialect.
  */
 public enum Dialect {
     /** MySQL and MariaDB. */

@@ -272,7 +272,10 @@ public final class ConfigJson {
     }
 
     private static String kind(GrayRelease.Rule rule) {
-        return rule instanceof GrayRelease.TagRule ? "tag" : "beta";
+        return switch (rule) {
+            case GrayRelease.AddressRule _ -> "beta";
+            case GrayRelease.TagRule _ -> "tag";
+        };
     }
 
     /**

@@ -18,7 +18,7 @@ public record StateSnapshotFile(Path file, Subjects subjects) {
     public static final String NAME = "state";
 
     static final ChecksummedFile.Kind KIND =
-            new ChecksummedFile.Kind(new Phrase("snapshot"), 0x504841524f53494dL, 1);
+            new ChecksummedFile.Kind(new Phrase("snapshot"), 0x504841524f53494dL, 1); // "PHAROSIM"
 
     public StateSnapshotFile(Path file) {
         this(file, Subjects.STANDARD);
