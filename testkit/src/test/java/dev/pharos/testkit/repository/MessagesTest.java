@@ -34,8 +34,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks the messages of {@code core} and {@code server}, and their catalogues. {@code
- * -Dupdate=true} adds new texts to the catalogues, and removes the unused texts.
+ * Checks the messages of all modules, and their catalogues. {@code -Dupdate=true} adds new texts to
+ * the catalogues, and removes the unused texts.
  */
 final class MessagesTest {
     private static final String CLI = "dev.pharos.server.cli.config";

@@ -30,7 +30,7 @@ final class Counters implements Subject.State<Counters.Add, SortedMap<String, Lo
                     LEVEL,
                     new Right.Admin(Phrase.of("counters")),
                     Declaration.Audit.TRAIL,
-                    () -> "add counter=" + name + " amount=" + amount);
+                    () -> Phrase.of("add counter=" + name + " amount=" + amount));
         }
     }
 

@@ -16,7 +16,8 @@ record SecondUserRule(AccessView accounts, ChangeRequest request, String approve
     /** Returns the reason why the approver is a token that may not approve the request. */
     Optional<Phrase> refusal() {
         Optional<String> creator = accounts.tokenOfUser(approver).map(this::creatorOf);
-        if (creator.isEmpty()) {
+        // The state machine refuses the author itself, with a clearer message.
+        if (creator.isEmpty() || approver.equals(request.author())) {
             return Optional.empty();
         }
         if (personOfAuthor().isEmpty()) {
