@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
@@ -52,7 +53,7 @@ final class GrpcChannel extends ByteToMessageDecoder {
     /** The messages that wait until the server's flow control window has room for them. */
     private final Queue<Message> blocked = new ArrayDeque<>(2);
 
-    private final Channel channel;
+    private final Channel channel = new NioSocketChannel();
     private int nextId = 1;
     private long sendWindow = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
     private int unreported;
@@ -68,13 +69,12 @@ final class GrpcChannel extends ByteToMessageDecoder {
                 .writeShort(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE)
                 .writeInt(WINDOW_BYTES);
         frame(4, Http2FrameTypes.WINDOW_UPDATE, 0, 0).writeInt(WINDOW_BYTES);
-        channel =
+        var _ =
                 new Bootstrap()
                         .group(loops)
-                        .channel(NioSocketChannel.class)
+                        .channelFactory((ChannelFactory<Channel>) () -> channel)
                         .handler(this)
-                        .connect(address)
-                        .channel();
+                        .connect(address);
         channel.closeFuture()
                 .addListener(
                         _ ->
