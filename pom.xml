@@ -81,6 +81,17 @@
 
         <!-- Error Prone reads the tests only with the profile "all", as the compiler delays every run. -->
         <errorprone.excluded>.*/src/test/java/.*</errorprone.excluded>
+        <!-- All checks with their default severity; -Werror makes warnings errors.
+             To turn a check off, add -Xep:Check:OFF with a reason here. -->
+        <errorprone.flags>
+            -Xplugin:ErrorProne
+            -XepDisableWarningsInGeneratedCode
+            -XepExcludedPaths:${errorprone.excluded}
+            -Xep:NullAway:ERROR
+            -XepOpt:NullAway:AnnotatedPackages=dev.pharos
+            -XepOpt:NullAway:JSpecifyMode=true
+        </errorprone.flags>
+        <classes.folder>classes</classes.folder>
         <!-- JUnit tags that `verify` excludes. `pending` marks tests of missing features. -->
         <tests.excluded>all,pending</tests.excluded>
         <tests.included />
@@ -383,6 +394,7 @@
     </dependencyManagement>
 
     <build>
+        <outputDirectory>${project.build.directory}/${classes.folder}</outputDirectory>
         <pluginManagement>
             <plugins>
                 <plugin>
@@ -405,16 +417,7 @@
                             <arg>-XDcompilePolicy=simple</arg>
                             <arg>--should-stop=ifError=FLOW</arg>
                             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                            <!-- All checks with their default severity; -Werror makes warnings errors.
-                                 To turn a check off, add -Xep:Check:OFF with a reason here. -->
-                            <arg>
-                                -Xplugin:ErrorProne
-                                -XepDisableWarningsInGeneratedCode
-                                -XepExcludedPaths:${errorprone.excluded}
-                                -Xep:NullAway:ERROR
-                                -XepOpt:NullAway:AnnotatedPackages=dev.pharos
-                                -XepOpt:NullAway:JSpecifyMode=true
-                            </arg>
+                            <arg>${errorprone.flags}</arg>
                         </compilerArgs>
                         <annotationProcessorPaths>
                             <path>
@@ -613,6 +616,15 @@
     </build>
 
     <profiles>
+        <!-- For ./pharos start, which builds without Error Prone. The classes get a folder of their
+             own, so that the next run of the tests still checks the sources. -->
+        <profile>
+            <id>unchecked</id>
+            <properties>
+                <errorprone.flags>-proc:none</errorprone.flags>
+                <classes.folder>unchecked-classes</classes.folder>
+            </properties>
+        </profile>
         <profile>
             <!-- Only compiler, style, architecture and unit tests. -->
             <id>quick</id>
