@@ -60,7 +60,7 @@ final class CacheWarmup {
     public static void main(String[] arguments) throws IOException {
         List<Integer> ports = Stream.of(arguments).map(Integer::valueOf).toList();
         for (int leader : List.of(ports.getFirst(), ports.getLast())) {
-            NodeClient node = node(ports.getFirst());
+            NodeClient node = node(ports.getLast());
             NodeClient.Response moved =
                     node.post(
                             "/v3/admin/core/cluster/leader", Map.of("to", LOOPBACK + ":" + leader));
