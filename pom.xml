@@ -616,13 +616,15 @@
     </build>
 
     <profiles>
-        <!-- For ./pharos start, which builds without Error Prone. The classes get a folder of their
-             own, so that the next run of the tests still checks the sources. -->
+        <!-- For ./pharos start and package, which build without the checks. The classes get a folder
+             of their own, so that the next run of the tests still checks the sources. -->
         <profile>
             <id>unchecked</id>
             <properties>
                 <errorprone.flags>-proc:none</errorprone.flags>
                 <classes.folder>unchecked-classes</classes.folder>
+                <spotless.check.skip>true</spotless.check.skip>
+                <checkstyle.skip>true</checkstyle.skip>
             </properties>
         </profile>
         <profile>
