@@ -14,6 +14,7 @@ import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.io.File;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,6 +80,9 @@ public final class DiskCheck {
 
     List<Finding> run() {
         speed.sample(writes.latest());
+        // A member samples its disk more often. Its result comes first, so that the finding appears
+        // when the member reports itself as degraded.
+        Optional<Duration> slowWrite = health.flatMap(MemberHealth::slowWrite).or(speed::slowWrite);
         List<Finding> all = new ArrayList<>();
         space(folder).ifPresent(all::add);
         writes.failure()
@@ -87,7 +91,8 @@ public final class DiskCheck {
                         cause -> all.add(FindingKind.DISK_FAILED.at(folder).with("reason", cause)));
         // A slow disk gets its own finding a few seconds later.
         boolean isExplained =
-                speed.hasSeenSlowWrites()
+                slowWrite.isPresent()
+                        || speed.hasSeenSlowWrites()
                         || all.stream().anyMatch(one -> one.kind() != FindingKind.DISK_NEARLY_FULL);
         if (!isExplained) {
             refusal.get()
@@ -99,13 +104,9 @@ public final class DiskCheck {
                                                     .at(new Phrase("this node"))
                                                     .with("reason", fault.phrase())));
         }
-        speed.slowWrite()
-                .ifPresent(
-                        write ->
-                                all.add(
-                                        FindingKind.DISK_SLOW
-                                                .at(folder)
-                                                .with("millis", write.toMillis())));
+        slowWrite.ifPresent(
+                write ->
+                        all.add(FindingKind.DISK_SLOW.at(folder).with("millis", write.toMillis())));
         return all;
     }
 

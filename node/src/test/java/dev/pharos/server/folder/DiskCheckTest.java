@@ -8,6 +8,7 @@ import dev.pharos.server.metrics.WriteTimer;
 import dev.pharos.server.spi.cluster.MemberHealth;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,10 @@ final class DiskCheckTest {
             Optional.of(new Fault.Unavailable(Phrase.of("why"), Phrase.of("wait")));
 
     private record Health(
-            Optional<Fault> diskTrouble, Optional<Fault> lag, Optional<Fault> isolation)
+            Optional<Fault> diskTrouble,
+            Optional<Duration> slowWrite,
+            Optional<Fault> lag,
+            Optional<Fault> isolation)
             implements MemberHealth {}
 
     @Test
@@ -26,8 +30,19 @@ final class DiskCheckTest {
         assertThat(findings(FAULT)).contains("writes-refused");
     }
 
+    @Test
+    void slowDiskIsNamedAsSoonAsTheMemberKnowsIt() {
+        Optional<Duration> write = Optional.of(Duration.ofMillis(700));
+        assertThat(findings(new Health(FAULT, write, FAULT, Optional.empty())))
+                .contains("disk-slow")
+                .doesNotContain("writes-refused");
+    }
+
     private static List<String> findings(Optional<Fault> diskTrouble) {
-        MemberHealth health = new Health(diskTrouble, FAULT, Optional.empty());
+        return findings(new Health(diskTrouble, Optional.empty(), FAULT, Optional.empty()));
+    }
+
+    private static List<String> findings(MemberHealth health) {
         return new DiskCheck(Path.of("data"), new WriteTimer(), () -> FAULT, Optional.of(health))
                 .run().stream().map(Finding::name).toList();
     }

@@ -114,6 +114,11 @@ final class MemberMonitor implements MemberHealth {
                 .or(() -> disk.slowWrite().map(this::slowDisk));
     }
 
+    @Override
+    public Optional<Duration> slowWrite() {
+        return disk.slowWrite();
+    }
+
     private Fault slowDisk(Duration write) {
         return new Fault.Unavailable(
                 new Phrase(

@@ -71,6 +71,11 @@ final class TroubleHandlerTest {
         }
 
         @Override
+        public Optional<Duration> slowWrite() {
+            return Optional.empty();
+        }
+
+        @Override
         public Optional<Fault> lag() {
             return Optional.empty();
         }

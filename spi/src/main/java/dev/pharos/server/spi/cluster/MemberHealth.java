@@ -1,6 +1,7 @@
 package dev.pharos.server.spi.cluster;
 
 import dev.pharos.core.model.Fault;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,9 @@ public interface MemberHealth {
      * the leader.
      */
     Optional<Fault> diskTrouble();
+
+    /** If the disk is very slow, returns how long a write to the Raft log took. */
+    Optional<Duration> slowWrite();
 
     /** Returns a fault if this member knows of committed changes that it has not applied yet. */
     Optional<Fault> lag();
