@@ -34,10 +34,22 @@ public final class ResponseBytes {
     /** Returns the whole number that follows a marker; 0 without the marker. */
     public static long numberAfter(byte[] bytes, String marker) {
         int from = new String(bytes, ISO_8859_1).indexOf(marker);
+        return from < 0 ? 0 : numberAt(bytes, from + marker.length());
+    }
+
+    /** Returns the largest whole number that follows a marker; 0 without the marker. */
+    public static long largestAfter(byte[] bytes, String marker) {
+        String all = new String(bytes, ISO_8859_1);
+        long largest = 0;
+        for (int at = all.indexOf(marker); at >= 0; at = all.indexOf(marker, at + 1)) {
+            largest = Math.max(largest, numberAt(bytes, at + marker.length()));
+        }
+        return largest;
+    }
+
+    private static long numberAt(byte[] bytes, int from) {
         long number = 0;
-        for (int at = from + marker.length();
-                from >= 0 && at < bytes.length && Character.isDigit(bytes[at]);
-                at++) {
+        for (int at = from; at < bytes.length && Character.isDigit(bytes[at]); at++) {
             number = 10 * number + bytes[at] - '0';
         }
         return number;

@@ -13,12 +13,14 @@ import java.util.concurrent.TimeUnit;
 /**
  * One process of an application. It provides one service, subscribes to ten services, and listens
  * to five configurations. Like the Java client, it sends a health check after five seconds without
- * a message.
+ * a message, and it moves to the next node when its connection ends.
  */
 final class FleetClient {
     private static final int SUBSCRIPTIONS = 10;
     private static final int LISTENERS = 5;
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final String VERSION = "\"v\":\"";
 
     private final Fleet fleet;
     private final int number;
@@ -31,20 +33,38 @@ final class FleetClient {
     /** How many changes of each subscribed service this client knows. */
     private final Map<Integer, Integer> serviceChanges = new ConcurrentHashMap<>();
 
-    private final GrpcLoadConnection connection;
+    private volatile GrpcLoadConnection connection;
+    private volatile boolean isMoving;
+    private int moves;
     private volatile int configChanges;
     private volatile long activeNanos;
     private volatile boolean isStopped;
 
-    /** Connects. The version is 0 before the deployment, and 1 after it. */
+    /**
+     * Connects. The version counts the replacements in the service, and is 0 for the first
+     * instances.
+     */
     FleetClient(Fleet fleet, int number, int version, String token) throws Exception {
         this.fleet = fleet;
         this.number = number;
         this.service = number / Fleet.INSTANCES;
         this.version = version;
         this.token = token;
-        this.connection = fleet.retry(() -> fleet.cluster().connect(number, this::pushed));
+        this.connection = connect();
         this.activeNanos = System.nanoTime();
+    }
+
+    private GrpcLoadConnection connect() throws Exception {
+        GrpcLoadConnection opened =
+                fleet.retry(() -> fleet.cluster().connect(number + moves++, this::pushed));
+        var _ =
+                opened.ended()
+                        .thenRun(
+                                () -> {
+                                    isMoving = true;
+                                    notifications.release();
+                                });
+        return opened;
     }
 
     /** Reads the configurations, and starts to listen to them. */
@@ -80,7 +100,8 @@ final class FleetClient {
     }
 
     boolean isCurrent() {
-        return configChanges == fleet.sharedConfig().changes()
+        return !isMoving
+                && configChanges == fleet.sharedConfig().changes()
                 && serviceChanges.entrySet().stream()
                         .allMatch(
                                 known ->
@@ -92,15 +113,27 @@ final class FleetClient {
         try {
             while (!isStopped) {
                 long leftNanos = activeNanos + CHECK_NANOS - System.nanoTime();
-                if (leftNanos <= 0) {
+                if (isMoving) {
+                    move();
+                } else if (leftNanos <= 0) {
                     send(EncodedRequests.healthCheck());
-                } else if (notifications.tryAcquire(leftNanos, TimeUnit.NANOSECONDS)) {
+                } else if (notifications.tryAcquire(leftNanos, TimeUnit.NANOSECONDS) && !isMoving) {
                     fetchChanged();
                 }
             }
         } catch (Exception e) {
             fleet.failures().add("client " + number + " has given up: " + e);
         }
+    }
+
+    /** Connects to the next node, and repeats the registration, subscriptions and listeners. */
+    private void move() throws Exception {
+        connection.close();
+        connection = connect();
+        register();
+        subscribe();
+        fetchChanged();
+        isMoving = false;
     }
 
     private void fetchChanged() throws Exception {
@@ -126,9 +159,13 @@ final class FleetClient {
     }
 
     private byte[] send(byte[] request) throws Exception {
-        byte[] response = fleet.retry(() -> isStopped ? new byte[0] : connection.require(request));
+        byte[] response = fleet.retry(() -> isGone() ? new byte[0] : connection.require(request));
         activeNanos = System.nanoTime();
         return response;
+    }
+
+    private boolean isGone() {
+        return isStopped || connection.ended().toCompletableFuture().isDone();
     }
 
     private void pushed(byte[] message) {
@@ -145,9 +182,8 @@ final class FleetClient {
      * instance that is gone.
      */
     private static int changesIn(byte[] list) {
-        return ResponseBytes.count(list, "\"v\":\"1\"")
-                + Fleet.INSTANCES
-                - ResponseBytes.count(list, "\"v\":\"0\"");
+        int replacements = (int) ResponseBytes.largestAfter(list, VERSION);
+        return 2 * replacements + Fleet.INSTANCES - ResponseBytes.count(list, VERSION);
     }
 
     private void readList(byte[] list) {

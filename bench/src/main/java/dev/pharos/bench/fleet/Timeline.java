@@ -10,6 +10,7 @@ import java.util.List;
 final class Timeline {
     private final List<Long> sentNanos = new ArrayList<>();
     private final List<Double> delaysMillis = new ArrayList<>();
+    private int drained;
 
     /** Records that the next change is about to be sent. */
     synchronized void addChange() {
@@ -30,7 +31,10 @@ final class Timeline {
         }
     }
 
-    synchronized List<Double> delaysMillis() {
-        return List.copyOf(delaysMillis);
+    /** Returns the delays of the changes since the last call. */
+    synchronized List<Double> drainDelaysMillis() {
+        List<Double> recent = List.copyOf(delaysMillis.subList(drained, changes()));
+        drained = changes();
+        return recent;
     }
 }

@@ -105,10 +105,14 @@ public final class PharosNodes implements ThreeMembers {
         return new ProcessBuilder(
                 script,
                 "start",
-                "--data=" + folder.resolve("node" + node),
+                "--data=" + dataFolder(node),
                 "--port=" + httpPort(node),
                 "--set=nacos.standalone=false",
                 "--set=nacos.member.list=" + list);
+    }
+
+    public Path dataFolder(int node) {
+        return folder.resolve("node" + node);
     }
 
     public void kill(int node) {

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Statistics of a process, from {@code /proc}. */
 public final class ProcessStats {
@@ -63,15 +64,27 @@ public final class ProcessStats {
         return megabytes(pid, "VmHWM:");
     }
 
+    public static long threads(long pid) {
+        return status(pid, "Threads:");
+    }
+
+    public static long openFiles(long pid) throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("/proc", Long.toString(pid), "fd"))) {
+            return files.count();
+        }
+    }
+
     private static double megabytes(long pid, String field) {
-        String kilobytes =
-                read(pid, "status")
-                        .lines()
-                        .filter(line -> line.startsWith(field))
-                        .map(line -> line.replaceAll("\\D", ""))
-                        .findFirst()
-                        .orElseThrow();
-        return Long.parseLong(kilobytes) / 1024.0;
+        return status(pid, field) / 1024.0;
+    }
+
+    private static long status(long pid, String field) {
+        return read(pid, "status")
+                .lines()
+                .filter(line -> line.startsWith(field))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static String read(long pid, String file) {
