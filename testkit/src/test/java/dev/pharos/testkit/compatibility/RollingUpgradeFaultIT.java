@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -67,6 +68,44 @@ final class RollingUpgradeFaultIT {
                             3,
                             hasDatabase ? NacosDatabase.clusterFlags(server) : new String[0]),
                     release);
+        }
+    }
+
+    /**
+     * The database fails while the second node is upgraded, and comes back while that node starts.
+     */
+    @Test
+    void survivesADatabaseOutageDuringTheUpgrade() throws Exception {
+        try (MariaDb server = MariaDb.start(NODES.resolve("failing-database"))) {
+            NacosDatabase.create(server);
+            try (NodeCluster cluster =
+                    NodeCluster.startFrom(
+                            EarlierRelease.LAST.build(),
+                            NODES.resolve("outage"),
+                            3,
+                            NacosDatabase.clusterFlags(server))) {
+                assertNodesWorkTogether(cluster, 0);
+                upgrade(cluster, cluster.nodes().getFirst());
+                NodeProcess second = cluster.nodes().get(1);
+                second.stop();
+                server.kill();
+                int before = second.output().length();
+                var starting =
+                        CompletableFuture.runAsync(
+                                () -> second.restartWith(ServerBuild.current()),
+                                Thread::startVirtualThread);
+                Awaitility.await("the node names the outage")
+                        .until(
+                                () ->
+                                        second.output()
+                                                .substring(before)
+                                                .contains("unreachable"));
+                server.restart();
+                starting.join();
+                assertNodesWorkTogether(cluster, 1);
+                upgrade(cluster, cluster.nodes().getLast());
+                assertNodesWorkTogether(cluster, 2);
+            }
         }
     }
 

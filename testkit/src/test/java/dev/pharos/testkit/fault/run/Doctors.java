@@ -40,10 +40,25 @@ final class Doctors {
      * The findings that {@code doctor} must print at a node. The patterns match a finding in the
      * form "code place: summary".
      *
-     * @param first the finding that names the fault
+     * @param faults the finding for each fault. One of these findings must come first.
      * @param further the other findings that are true during the fault
      */
-    record Expected(String first, String further) {}
+    record Expected(List<String> faults, String further) {
+        Expected(String fault, String further) {
+            this(List.of(fault), further);
+        }
+
+        String first() {
+            return String.join("|", faults);
+        }
+
+        boolean isMetBy(List<String> findings) {
+            return faults.stream()
+                            .allMatch(
+                                    fault -> findings.stream().anyMatch(one -> one.matches(fault)))
+                    && findings.getFirst().matches(first());
+        }
+    }
 
     Doctors(FaultCluster cluster) {
         this.cluster = cluster;
@@ -99,11 +114,11 @@ final class Doctors {
                         broken(
                                 node,
                                 "has not named %s first in time: %s"
-                                        .formatted(expected.first, findings)));
+                                        .formatted(expected.faults, findings)));
                 return;
             }
-            isNamed |= findings.stream().findFirst().orElse("").matches(expected.first);
-            String named = lasting + "|" + expected.first;
+            isNamed |= expected.isMetBy(findings);
+            String named = lasting + "|" + expected.first();
             findings.stream()
                     .filter(one -> !one.matches(named + "|" + expected.further))
                     .forEach(one -> violations.add(broken(node, "names a wrong cause: " + one)));

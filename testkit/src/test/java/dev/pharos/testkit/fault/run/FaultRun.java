@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
 /**
- * A cluster under clients, on which faults are made one at a time. The histories are judged after
- * each.
+ * A cluster under clients, on which faults are made in rounds. The histories are judged after each
+ * round.
  */
 final class FaultRun implements AutoCloseable {
     private final FaultCluster cluster;

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 
 /** Makes the faults of a run, and says what {@code doctor} must report during each fault. */
 record Faults(FaultCluster cluster, Doctors doctors, Random random) {
-    private static final Duration BRIEF = Duration.ofSeconds(2);
+    static final Duration BRIEF = Duration.ofSeconds(2);
 
     /** Longer than {@link Writers#KNOWN_AFTER}. */
     private static final Duration LONG = Duration.ofSeconds(8);
@@ -35,7 +35,7 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
     /**
      * The findings that are true for a while whenever a fault stops writes or causes an election.
      */
-    private static final String INTERRUPTED = "(no-leader|link-not-in-sync) .*";
+    static final String INTERRUPTED = "(no-leader|link-not-in-sync) .*";
 
     /**
      * Makes a fault that lasts some seconds, and repairs it. Unless its name says otherwise, the
@@ -89,6 +89,15 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
                     hide(
                             cluster.listFile(),
                             () -> watchAll(BRIEF, new Expected("list-unusable .*", INTERRUPTED)));
+            case KILL_DURING_SNAPSHOT -> new DoubleFaults(this).killDuringSnapshot(victim);
+            case FULL_DISK_DURING_ELECTION ->
+                    new DoubleFaults(this).fillDiskAndKill(follower, leader);
+            case SLOW_DISK_WITHOUT_SPARE ->
+                    new DoubleFaults(this)
+                            .slowDiskAndKill(victim, victim == leader ? follower : leader);
+            case KILL_LEADER_DURING_REPLACEMENT ->
+                    new DoubleFaults(this).replaceAndKill(follower, leader);
+            case RESTART_WITHOUT_DATABASE -> new DoubleFaults(this).restartWithoutDatabase(victim);
             case KILL_DATABASE -> {
                 cluster.database().kill();
                 watchDatabase(BRIEF, "database-unreachable .*", INTERRUPTED);
@@ -117,17 +126,17 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
     }
 
     /** Returns a pattern for the addresses of the nodes at these places. */
-    private String addresses(int... places) {
+    String addresses(int... places) {
         return IntStream.of(places)
                 .mapToObj(place -> Pattern.quote(cluster.node(place).address()))
                 .collect(Collectors.joining("|", "(", ")"));
     }
 
-    private String missing(int... places) {
+    String missing(int... places) {
         return "entry-[a-z]+ " + addresses(places) + ": .*";
     }
 
-    private String inTrouble(int... places) {
+    String inTrouble(int... places) {
         return "node-in-trouble " + addresses(places) + ": .*|" + INTERRUPTED;
     }
 
@@ -144,13 +153,13 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
                                 + (code.equals("disk-full") ? "|disk-nearly-full .*" : "")));
     }
 
-    private void watchDatabase(Duration least, String first, String further) {
+    void watchDatabase(Duration least, String first, String further) {
         watchAll(
                 least,
                 new Expected(first, further + "|safeguard-not-stored .*|" + inTrouble(0, 1, 2)));
     }
 
-    private List<NodeProcess> kill(int... places) {
+    List<NodeProcess> kill(int... places) {
         List<NodeProcess> killed = IntStream.of(places).mapToObj(cluster::node).toList();
         killed.forEach(NodeProcess::kill);
         Loops.pass(BRIEF);
@@ -164,7 +173,7 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
         return killed;
     }
 
-    private static void restart(List<NodeProcess> nodes) {
+    static void restart(List<NodeProcess> nodes) {
         nodes.stream()
                 .map(node -> CompletableFuture.runAsync(node::restart, Thread::startVirtualThread))
                 .toList()
