@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -25,6 +26,8 @@ final class ConfigHistory {
      */
     static final int ROWS_MAX = 256;
 
+    private static final HistoryRows NONE = HistoryRows.of(List.of());
+
     private final Map<ConfigKey, HistoryRows> rows = new TreeMap<>();
     private List<HistoryRow.RowWithBody> recorded = new ArrayList<>();
     private List<HistoryRow> removedRows = new ArrayList<>();
@@ -35,8 +38,7 @@ final class ConfigHistory {
 
     /** Returns the rows of a configuration, newest first. */
     HistoryRows of(ConfigKey key) {
-        HistoryRows found = rows.get(key);
-        return found == null ? HistoryRows.of(List.of()) : found;
+        return rows.getOrDefault(key, NONE);
     }
 
     /** Returns the memory that the rows use, in bytes. */
@@ -63,18 +65,18 @@ final class ConfigHistory {
 
     void record(HistoryRow.RowWithBody withBody) {
         recorded.add(withBody);
-        add(withBody.row());
+        HistoryRow row = withBody.row();
+        rows.compute(row.key(), (_, before) -> add(Objects.requireNonNullElse(before, NONE), row));
     }
 
-    private void add(HistoryRow row) {
-        HistoryRows before = of(row.key());
+    private HistoryRows add(HistoryRows before, HistoryRow row) {
         bytes += row.bytes();
         size += row.size();
         if (before.size() == ROWS_MAX) {
             countRemoved(before.getLast());
         }
         HistoryRow shared = before.isEmpty() ? row : row.sharingValuesOf(before.getFirst());
-        rows.put(row.key(), before.withNewest(shared, ROWS_MAX));
+        return before.withNewest(shared, ROWS_MAX);
     }
 
     /**
@@ -135,7 +137,17 @@ final class ConfigHistory {
         bytes = 0;
         size = 0;
         lastNumber = number;
-        all.reversed().forEach(this::add);
+        // The rows of a configuration follow one another, so the map is changed only once for each
+        // configuration.
+        int at = all.size() - 1;
+        while (at >= 0) {
+            ConfigKey key = all.get(at).key();
+            HistoryRows ofKey = of(key);
+            while (at >= 0 && all.get(at).key().equals(key)) {
+                ofKey = add(ofKey, all.get(at--));
+            }
+            rows.put(key, ofKey);
+        }
         var _ = drain();
     }
 

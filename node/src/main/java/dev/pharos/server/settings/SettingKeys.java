@@ -849,8 +849,8 @@ public final class SettingKeys {
             DURABLE_CHANGES.free(
                     SettingKey.size("pharos.snapshot.size", "16MB", "64KB..16GB"),
                     "How much the Raft log may grow before the node takes a snapshot and truncates"
-                            + " the log. If the last snapshot is larger than this value, the size"
-                            + " of that snapshot is the limit instead.");
+                            + " the log. If a quarter of the last snapshot is larger than this"
+                            + " value, that quarter is the limit instead.");
     public static final SettingKey<Integer> SNAPSHOT_ENTRIES =
             DURABLE_CHANGES.free(
                     SettingKey.integer("pharos.snapshot.entries", 100_000, "100..100000000"),

@@ -42,6 +42,12 @@ final class SnapshotScheduler {
      */
     private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
 
+    /**
+     * The log may grow to this fraction of the snapshot. A byte of the log takes about twice as
+     * long to load as a byte of the snapshot.
+     */
+    private static final int LOG_SHARE = 4;
+
     private static final Fault NONE =
             new Fault.Unavailable(
                     new Phrase("this node takes no snapshots of its Raft log"),
@@ -195,15 +201,15 @@ final class SnapshotScheduler {
      * Starts a snapshot if the Raft log has grown enough since the last snapshot, either in entries
      * or in bytes.
      *
-     * <p>The threshold in bytes is never smaller than the last snapshot. For example, after a
-     * snapshot of 1 GB, the threshold is at least 1 GB. This avoids rewriting a large state after
-     * every few changes.
+     * <p>The threshold in bytes grows with the last snapshot. For example, after a snapshot of 1
+     * GB, the threshold is at least 256 MB. This avoids rewriting a large state after every few
+     * changes.
      */
     private void beginIfDue() {
         if (paused.get()) {
             return;
         }
-        long bytes = Math.max(policy.bytes(), snapshotBytes);
+        long bytes = Math.max(policy.bytes(), snapshotBytes / LOG_SHARE);
         if (newBytes.get() >= bytes || newEntries.get() >= policy.entries()) {
             begin();
         }
