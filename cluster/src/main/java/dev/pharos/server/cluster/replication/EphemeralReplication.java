@@ -62,6 +62,7 @@ public final class EphemeralReplication implements AutoCloseable {
     private final PeerNetwork network;
     private final ClusterView view;
     private final Executor loop;
+    private final Executor receiving;
     private final StateTransfer transfer;
     private final ForwardedHeartbeats heartbeats;
     private final WriteBroadcaster broadcaster;
@@ -105,6 +106,7 @@ public final class EphemeralReplication implements AutoCloseable {
         this.view = dependencies.view();
         this.self = self;
         this.loop = runtime.loop("replication");
+        this.receiving = runtime.loop("replica");
         this.liveNodes = LiveNodes.alone(self);
         this.living = new RendezvousHash(liveNodes.living());
         this.transfer = new StateTransfer(network, state);
@@ -161,7 +163,7 @@ public final class EphemeralReplication implements AutoCloseable {
     private CompletionStage<Void> begin() {
         CompletableFuture<Void> filled = new CompletableFuture<>();
         state.onWrites(broadcaster::add);
-        network.handle(Topic.REPLICATION, this::answer);
+        network.handle(Topic.REPLICATION, this::receive);
         network.addListener((node, reached) -> loop.execute(() -> reach(node, reached)));
         loop.execute(
                 () -> {
@@ -412,6 +414,16 @@ public final class EphemeralReplication implements AutoCloseable {
         } else {
             LOG.info("could not fetch the instances of node {}: {}", peer.id, failure.toString());
         }
+    }
+
+    /**
+     * Handles a message on another thread than the network thread. A thread that adds a task to the
+     * state machine may also have to run the tasks of many clients. On the network thread, that
+     * work would delay Raft's heartbeats and cause an election.
+     */
+    private CompletionStage<byte[]> receive(NodeId from, byte[] message) {
+        return CompletableFuture.supplyAsync(() -> answer(from, message), receiving)
+                .thenCompose(answer -> answer);
     }
 
     private CompletionStage<byte[]> answer(NodeId from, byte[] message) {
