@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Measures a cluster under the everyday load of many applications. Run by {@code bench/fleet}. */
 public final class FleetBenchmark {
-    private static final int WARM_UP_STEPS = 2;
+    private static final int WARM_UP_STEPS = 4;
     private static final int SETTLE_SECONDS = 10;
     private static final int REST_SECONDS = 30;
     private static final int CONFIG_CHANGES = 3;

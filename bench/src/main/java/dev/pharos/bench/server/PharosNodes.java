@@ -6,6 +6,7 @@ import dev.pharos.bench.connection.EncodedRequests;
 import dev.pharos.bench.connection.GrpcLoadConnection;
 import dev.pharos.bench.connection.HttpLoadConnection;
 import dev.pharos.bench.connection.LoadConnection;
+import dev.pharos.server.folder.DataFolder;
 import dev.pharos.testkit.cluster.Curl;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
@@ -150,7 +151,9 @@ public final class PharosNodes implements ThreeMembers {
 
     private Optional<Leader> leaderSeenBy(int node) {
         try (LoadConnection connection = new HttpLoadConnection(loops, httpPort(node))) {
-            String state = new String(connection.ask(EncodedRequests.httpRaftState()), UTF_8);
+            String token = DataFolder.operatorToken(dataFolder(node)).orElseThrow();
+            byte[] request = EncodedRequests.withBearer(EncodedRequests.httpRaftState(), token);
+            String state = new String(connection.ask(request), UTF_8);
             return PEER.matcher(state)
                     .results()
                     .map(MatchResult::group)
