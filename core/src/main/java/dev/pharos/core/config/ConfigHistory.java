@@ -26,8 +26,7 @@ final class ConfigHistory {
      */
     static final int ROWS_MAX = 256;
 
-    private static final HistoryRows NONE = HistoryRows.of(List.of());
-
+    private final HistoryRows none = HistoryRows.of(List.of());
     private final Map<ConfigKey, HistoryRows> rows = new TreeMap<>();
     private List<HistoryRow.RowWithBody> recorded = new ArrayList<>();
     private List<HistoryRow> removedRows = new ArrayList<>();
@@ -38,7 +37,7 @@ final class ConfigHistory {
 
     /** Returns the rows of a configuration, newest first. */
     HistoryRows of(ConfigKey key) {
-        return rows.getOrDefault(key, NONE);
+        return rows.getOrDefault(key, none);
     }
 
     /** Returns the memory that the rows use, in bytes. */
@@ -66,7 +65,7 @@ final class ConfigHistory {
     void record(HistoryRow.RowWithBody withBody) {
         recorded.add(withBody);
         HistoryRow row = withBody.row();
-        rows.compute(row.key(), (_, before) -> add(Objects.requireNonNullElse(before, NONE), row));
+        rows.compute(row.key(), (_, before) -> add(Objects.requireNonNullElse(before, none), row));
     }
 
     private HistoryRows add(HistoryRows before, HistoryRow row) {
