@@ -10,6 +10,7 @@ LIB=${DEMO_LIB:-$LIB}
 LOGIN=
 DATABASE_PID=
 POSTGRESQL_HOME=
+SHOP_PID=
 SLEEP_PID=
 
 usage() {
@@ -218,9 +219,12 @@ start_nodes() {
     done
 }
 
-add_samples() {
+open_shop() {
+    (run_java "$LIB" cli -XX:TieredStopAtLevel=1 dev.pharos.server.cli.demo.DemoMain "$SCRATCH/$PORT/data")
     # shellcheck disable=SC2086
-    (run_java "$LIB" cli -XX:TieredStopAtLevel=1 dev.pharos.server.cli.DemoMain "$SCRATCH/$PORT/data" $PORTS)
+    run_java "$LIB" cli -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED dev.pharos.server.cli.demo.Shop \
+        $PORTS >"$SCRATCH/shop.log" 2>&1 </dev/null &
+    SHOP_PID=$!
 }
 
 show_what_to_try() {
@@ -250,8 +254,8 @@ Try this in a second terminal, and watch the console's pages Services and Cluste
   {first}/bin/startup.sh                    # a leader in a higher term
   {first}/bin/pharos config get hello --group demo    # nothing is lost
 
-The instance hello sends no heartbeats, so it expires soon. The instances of orders and payments are the
-nodes' own ports, so an instance turns unhealthy when you kill its node.
+The instance hello sends no heartbeats, so it expires soon. The eight clients of a small shop call each other.
+When you kill their node, the page Clients shows them on another node. A change request waits for your review.
 Ctrl-C ends the demo, and deletes that folder.
 TEXT
 }
@@ -262,6 +266,7 @@ clean_up() {
     set +e # a closed terminal must not end the clean-up
     phrase "ending the demo ..."
     [ -z "$SLEEP_PID" ] || kill "$SLEEP_PID" 2>/dev/null
+    [ -z "$SHOP_PID" ] || kill "$SHOP_PID" 2>/dev/null
     stopping=
     for port in $PORTS; do
         [ -d "$SCRATCH/$port" ] || continue
@@ -285,7 +290,7 @@ trap clean_up EXIT
 trap 'exit 0' INT TERM HUP
 [ -z "$DATABASE" ] || start_database
 start_nodes
-add_samples
+open_shop
 show_what_to_try
 # A signal ends the wait at once; a sleep in the foreground would delay it.
 while :; do

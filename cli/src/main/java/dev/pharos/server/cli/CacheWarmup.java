@@ -1,6 +1,6 @@
 package dev.pharos.server.cli;
 
-import dev.pharos.server.api.grpc.WarmupConnection;
+import dev.pharos.server.api.grpc.SampleConnection;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.service.link.side.Parallel;
@@ -90,7 +90,8 @@ final class CacheWarmup {
     private void runClient(int client, int rounds) throws IOException {
         int port = ports.get(client < ports.size() ? client : 0);
         for (int first = 0; first < rounds; first += CONNECTION_ROUNDS) {
-            try (WarmupConnection connection = new WarmupConnection(port + GRPC_OFFSET)) {
+            try (SampleConnection connection =
+                    new SampleConnection(port + GRPC_OFFSET, "warm-up", "")) {
                 for (int round = first; round < first + CONNECTION_ROUNDS; round++) {
                     String name = "exercise-" + (client + round) % NAMES;
                     useNaming(connection, name, client);
@@ -103,7 +104,7 @@ final class CacheWarmup {
         }
     }
 
-    private void useNaming(WarmupConnection connection, String name, int client) {
+    private void useNaming(SampleConnection connection, String name, int client) {
         String service =
                 ",'namespace':'public','groupName':'%s','serviceName':'%s'".formatted(GROUP, name);
         String instance =
@@ -117,7 +118,7 @@ final class CacheWarmup {
         count(connection.ask("HealthCheckRequest", ""));
     }
 
-    private void useConfigs(WarmupConnection connection, String name, String content) {
+    private void useConfigs(SampleConnection connection, String name, String content) {
         String config = "'dataId':'%s','group':'%s','tenant':''".formatted(name, GROUP);
         count(
                 connection.ask(

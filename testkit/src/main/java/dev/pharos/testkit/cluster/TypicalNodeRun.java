@@ -1,6 +1,6 @@
 package dev.pharos.testkit.cluster;
 
-import dev.pharos.server.api.grpc.WarmupConnection;
+import dev.pharos.server.api.grpc.SampleConnection;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.database.NacosDatabase;
@@ -97,7 +97,8 @@ final class TypicalNodeRun {
     private void sendRequests() {
         String service = ",'namespace':'public','groupName':'g','serviceName':'s'";
         String config = "'dataId':'d','group':'g','tenant':''";
-        try (WarmupConnection client = new WarmupConnection(port + RECORDED + 1000)) {
+        try (SampleConnection client =
+                new SampleConnection(port + RECORDED + 1000, "warm-up", "")) {
             client.ask("SubscribeServiceRequest", service + ",'subscribe':true");
             client.ask(
                     "InstanceRequest",

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.server.api.grpc.WarmupConnection;
+import dev.pharos.server.api.grpc.SampleConnection;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
@@ -291,7 +291,7 @@ final class MemberAgreementFaultIT {
                                             .isEqualTo(503));
         }
         int grpcPort = Integer.parseInt(odd.address().split(":", 2)[1]) + 1000;
-        try (WarmupConnection client = new WarmupConnection(grpcPort)) {
+        try (SampleConnection client = new SampleConnection(grpcPort, "warm-up", "")) {
             // Without the refusal, a listener would be told that the configuration has changed.
             String listen =
                     ",'listen':true,'configListenContexts':"

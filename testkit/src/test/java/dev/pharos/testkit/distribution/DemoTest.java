@@ -3,6 +3,7 @@ package dev.pharos.testkit.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.server.folder.DataFolder;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
 import dev.pharos.testkit.machine.FreePorts;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Order;
@@ -91,7 +93,7 @@ final class DemoTest {
             Matcher login = LOGIN.matcher(shown);
             Matcher toTry = TO_TRY.matcher(shown);
             assertThat(login.find() && toTry.find()).as(shown).isTrue();
-            await().ignoreExceptions().untilAsserted(() -> expectSamples(last, port));
+
             assertThat(
                             last.ask(
                                     "POST",
@@ -103,6 +105,9 @@ final class DemoTest {
                     .contains("accessToken");
 
             Path scratch = Path.of(toTry.group(1));
+            String token =
+                    DataFolder.operatorToken(scratch.resolve(port + 2 + "/data")).orElseThrow();
+            await().ignoreExceptions().untilAsserted(() -> expectShop(last, token));
             if (flags.length > 0) {
                 assertThat(query(shown, "SELECT data_id FROM config_info")).contains("orders.yaml");
             } else {
@@ -111,7 +116,7 @@ final class DemoTest {
             follow(scratch, toTry.group(2).lines().toList());
             await().ignoreExceptions()
                     .until(() -> last.send("GET", "/actuator/health/durable").statusCode() == 200);
-            assertThat(last.read("DEFAULT_GROUP", "orders.yaml")).contains("timeout: 5s");
+            await().ignoreExceptions().untilAsserted(() -> expectShop(last, token));
 
             List<ProcessHandle> started = new ArrayList<>(demo.descendants().toList());
             for (int running : List.of(port, port + 2)) {
@@ -137,9 +142,25 @@ final class DemoTest {
         return Programs.output(Map.of(), "sh", "-c", "echo '" + sql + "' | " + client.group(1));
     }
 
-    private static void expectSamples(Curl node, int port) {
-        assertThat(node.healthyInstances("orders")).contains("\"port\":" + port, "zone-3");
+    private static void expectShop(Curl node, String token) {
+        assertThat(node.healthyInstances("orders").split("\"port\":", -1)).hasSize(3);
         assertThat(node.read("DEFAULT_GROUP", "orders.yaml")).contains("timeout: 5s");
+        BiFunction<String, String, String> ask =
+                (path, namespace) ->
+                        node.ask(
+                                "GET",
+                                "/v3/console" + path,
+                                "accessToken",
+                                token,
+                                "namespaceId",
+                                namespace);
+        assertThat(ask.apply("/ops/request/list", "prod")).contains("OPEN");
+        assertThat(ask.apply("/ops/config/grays", "public")).contains("storefront.yaml");
+        assertThat(ask.apply("/ai/mcp/list", "public")).contains("shop-tools");
+        assertThat(ask.apply("/ai/skills/list", "public")).contains("refunds");
+        // One node knows the holder, and perhaps another node knows the time.
+        assertThat(node.ask("GET", "/v3/console/ops/lock/list", "accessToken", token))
+                .contains("stock-count", "\"app\":\"inventory\"", "remainingMillis");
     }
 
     private static void follow(Path scratch, List<String> commands) throws Exception {

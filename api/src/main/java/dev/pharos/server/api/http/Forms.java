@@ -1,9 +1,13 @@
 package dev.pharos.server.api.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -36,5 +40,20 @@ public final class Forms {
                                         + "="
                                         + URLEncoder.encode(one.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&"));
+    }
+
+    /** A multipart body with its content type. */
+    @SuppressWarnings("ArrayRecordComponent") // Uploads are never compared.
+    public record Upload(String type, byte[] body) {}
+
+    /** Encodes a zip file as the part {@code file} of a multipart form. */
+    public static Upload upload(byte[] zip) {
+        String boundary = UUID.randomUUID().toString();
+        String disposition = "Content-Disposition: form-data; name=\"file\"; filename=\"a.zip\"";
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        body.writeBytes(("--" + boundary + "\r\n" + disposition + "\r\n\r\n").getBytes(UTF_8));
+        body.writeBytes(zip);
+        body.writeBytes(("\r\n--" + boundary + "--\r\n").getBytes(UTF_8));
+        return new Upload("multipart/form-data; boundary=" + boundary, body.toByteArray());
     }
 }

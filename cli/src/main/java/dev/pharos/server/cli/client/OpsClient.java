@@ -17,13 +17,11 @@ import dev.pharos.server.api.review.RequestDetail;
 import dev.pharos.server.api.review.RequestSummary;
 import dev.pharos.server.service.review.ChangePlanner;
 import dev.pharos.server.spi.PhrasedException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.UnaryOperator;
 
 /**
@@ -202,14 +200,8 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
     /** Uploads a zip file, and returns the {@code data} object of the answer. */
     public JsonObject upload(String path, Map<String, String> query, byte[] zip)
             throws IOException {
-        String boundary = UUID.randomUUID().toString();
-        String disposition = "Content-Disposition: form-data; name=\"file\"; filename=\"a.zip\"";
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        body.writeBytes(("--" + boundary + "\r\n" + disposition + "\r\n\r\n").getBytes(UTF_8));
-        body.writeBytes(zip);
-        body.writeBytes(("\r\n--" + boundary + "--\r\n").getBytes(UTF_8));
-        String type = "multipart/form-data; boundary=" + boundary;
-        return node.data(send("POST", path, query, type, body.toByteArray(), CHECK_REQUESTS));
+        Forms.Upload upload = Forms.upload(zip);
+        return node.data(send("POST", path, query, upload.type(), upload.body(), CHECK_REQUESTS));
     }
 
     private JsonObject sendEdits(
