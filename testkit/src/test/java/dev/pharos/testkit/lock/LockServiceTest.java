@@ -16,6 +16,8 @@ import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.service.lock.LockService;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.cluster.LockFacts;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
@@ -86,14 +88,14 @@ final class LockServiceTest {
         var _ = locks.acquire(claim, -1, false);
         time.pass(ofSeconds(10));
         var lock = locks.view().locks().get(NAME).orElseThrow();
-        assertThat(locks.holderAddress(lock)).contains("127.0.0.7");
-        assertThat(locks.remainingMillis(lock).orElseThrow()).isBetween(20_000L, 20_200L);
+        LockFacts facts = locks.facts(lock);
+        assertThat(List.of(facts.ip(), facts.app())).containsExactly("127.0.0.7", "orders");
+        assertThat(facts.remainingMillis()).isBetween(20_000L, 20_200L);
 
         locks.disconnect(claim.client());
         term = OptionalLong.empty();
         time.pass(ofSeconds(1));
-        assertThat(locks.holderAddress(lock)).isEmpty();
-        assertThat(locks.remainingMillis(lock)).isEmpty();
+        assertThat(locks.facts(lock)).isEqualTo(LockFacts.UNKNOWN);
     }
 
     @Test
@@ -191,7 +193,11 @@ final class LockServiceTest {
 
     private LockService.Claim claim(String owner) {
         return new LockService.Claim(
-                locks.connect(() -> "127.0.0.7", (_, next) -> notified.add(next)), NAME, owner);
+                locks.connect(
+                        () -> new Caller("127.0.0.7", "", "orders", ""),
+                        (_, next) -> notified.add(next)),
+                NAME,
+                owner);
     }
 
     /** Applies a command unless there is no leader, and reports the trouble if there is one. */

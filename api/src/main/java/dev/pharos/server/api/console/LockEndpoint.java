@@ -14,12 +14,19 @@ import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.lock.LockService;
+import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.LockFacts;
+import dev.pharos.server.spi.cluster.NodeAnswer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
-/** Lists the distributed locks, as this node knows them. */
-public record LockEndpoint(LockService locks) implements Endpoints {
+/** Lists the distributed locks, with what all nodes know about them. */
+public record LockEndpoint(LockService locks, ClusterView view, LockFacts.Peers peers)
+        implements Endpoints {
     private static final Param<String> SEARCH = text("search").about("a part of the key").or("");
 
     /**
@@ -27,9 +34,10 @@ public record LockEndpoint(LockService locks) implements Endpoints {
      *
      * @param owner absent if the lock is free. Empty if the client has sent no owner id.
      * @param leaseMillis absent if the lock is free
-     * @param ip the address of the holder. Absent unless the holder is connected to this node.
-     * @param remainingMillis the time until the lease or the reservation ends. Absent unless this
-     *     node is the leader.
+     * @param ip the address of the holder. Absent if the holder has disconnected.
+     * @param app the application of the holder
+     * @param remainingMillis the time until the lease or the reservation ends. Absent if no leader
+     *     has answered.
      */
     @JsonTypeName("Lock")
     public record HeldLock(
@@ -38,6 +46,7 @@ public record LockEndpoint(LockService locks) implements Endpoints {
             Optional<String> owner,
             Optional<Long> leaseMillis,
             Optional<String> ip,
+            Optional<String> app,
             Optional<Long> remainingMillis) {}
 
     @Override
@@ -55,16 +64,35 @@ public record LockEndpoint(LockService locks) implements Endpoints {
                 locks.view().locks().values().stream()
                         .filter(lock -> lock.name().key().toLowerCase(Locale.ROOT).contains(search))
                         .toList();
-        return Page.of(found, request.get(PAGE)).map(this::describe);
+        Page<Lock> page = Page.of(found, request.get(PAGE));
+        List<Long> numbers = page.items().stream().map(Lock::number).toList();
+        ClusterView.Cluster cluster = view.now();
+        var answers =
+                NodeAnswer.askAll(
+                        cluster,
+                        id ->
+                                id.equals(cluster.self())
+                                        ? locks.facts(numbers)
+                                        : peers.ask(id, numbers));
+        Map<Long, LockFacts> facts = new HashMap<>();
+        for (var answer : StageFailures.await(answers)) {
+            List<LockFacts> known = answer.value().orElse(List.of());
+            for (int i = 0; i < known.size(); i++) {
+                facts.merge(numbers.get(i), known.get(i), LockFacts::plus);
+            }
+        }
+        return page.map(
+                lock -> describe(lock, facts.getOrDefault(lock.number(), LockFacts.UNKNOWN)));
     }
 
-    private HeldLock describe(Lock lock) {
+    private static HeldLock describe(Lock lock, LockFacts facts) {
         return new HeldLock(
                 lock.name(),
                 lock.waiters().size(),
                 lock.lease().map(lease -> lease.holder().owner()),
                 lock.lease().map(lease -> lease.millis()),
-                locks.holderAddress(lock),
-                locks.remainingMillis(lock).stream().boxed().findAny());
+                Optional.of(facts.ip()).filter(ip -> !ip.isEmpty()),
+                Optional.of(facts.app()).filter(app -> !app.isEmpty()),
+                Optional.of(facts.remainingMillis()).filter(millis -> millis >= 0));
     }
 }

@@ -48,7 +48,9 @@ final class LockRpc implements Answerer {
     LockClient connect(ConnectedClient client) {
         return clients.computeIfAbsent(
                 client,
-                _ -> locks.connect(client::ip, (name, owner) -> client.offer(turn(name, owner))));
+                _ ->
+                        locks.connect(
+                                client::caller, (name, owner) -> client.offer(turn(name, owner))));
     }
 
     void disconnect(ConnectedClient client) {

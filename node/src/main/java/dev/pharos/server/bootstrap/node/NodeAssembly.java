@@ -15,6 +15,7 @@ import dev.pharos.server.bootstrap.ports.ListenPorts;
 import dev.pharos.server.bootstrap.ports.TlsPorts;
 import dev.pharos.server.bootstrap.services.FirstAdmin;
 import dev.pharos.server.bootstrap.services.NodeServices;
+import dev.pharos.server.cluster.query.PeerLocks;
 import dev.pharos.server.healthcheck.HealthCheckScheduler;
 import dev.pharos.server.healthcheck.SocketProber;
 import dev.pharos.server.metrics.PrometheusPage;
@@ -26,6 +27,7 @@ import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Readiness;
 import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.LockFacts;
 import dev.pharos.server.spi.naming.Prober;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.tls.TlsPort;
@@ -86,7 +88,11 @@ public final class NodeAssembly implements AutoCloseable {
                             "Encryption",
                             node.encryption.start(node, links.service::checkDecryption)));
             features.addAll(Operation.of("Trends", new Trends(node, payloads).start()));
-            features.addAll(Operation.of("Locks", new LockEndpoint(locks)));
+            LockFacts.Peers lockPeers =
+                    node.cluster
+                            .map(cluster -> PeerLocks.open(cluster.network(), locks::facts))
+                            .orElse((_, numbers) -> locks.facts(numbers));
+            features.addAll(Operation.of("Locks", new LockEndpoint(locks, node.view, lockPeers)));
             features.addAll(Operation.of("Webhooks", webhooks.endpoints()));
             HttpApis httpApis =
                     new HttpApis(

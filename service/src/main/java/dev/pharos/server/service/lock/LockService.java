@@ -10,11 +10,15 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.OutcomeStages;
+import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.cluster.LockFacts;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.state.SubjectMachine;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -57,8 +61,8 @@ public final class LockService implements AutoCloseable {
     private final LeaseTimer timer;
     private final WaiterNotifier notifier;
 
-    /** The IP address of each client of this node, by the number of its connection. */
-    private final Map<Long, Supplier<String>> addresses = new ConcurrentHashMap<>();
+    /** The clients of this node, by the number of their connection. */
+    private final Map<Long, Supplier<Caller>> callers = new ConcurrentHashMap<>();
 
     /** The default duration and the maximum duration of a lease. */
     public record Leases(Duration standard, Duration max) {}
@@ -114,13 +118,13 @@ public final class LockService implements AutoCloseable {
     /**
      * Creates the lock state for a new connection.
      *
-     * @param ip returns the address of the client, which may report it only after it has connected
+     * @param caller describes the client, which may report its address only after it has connected
      * @param onTurn is called when a lock becomes free for a waiter on this connection. It receives
      *     the lock name and the waiter's owner name, and must not block.
      */
-    public LockClient connect(Supplier<String> ip, BiConsumer<LockName, String> onTurn) {
+    public LockClient connect(Supplier<Caller> caller, BiConsumer<LockName, String> onTurn) {
         LockClient client = new LockClient(runtime, () -> machine.view().lastNumber(), onTurn);
-        addresses.put(client.connection(), ip);
+        callers.put(client.connection(), caller);
         return client;
     }
 
@@ -129,16 +133,30 @@ public final class LockService implements AutoCloseable {
         return machine.view();
     }
 
-    /** Returns the IP address of a lock's holder, if the holder is connected to this node. */
-    public Optional<String> holderAddress(Lock lock) {
-        return lock.lease()
-                .map(lease -> addresses.get(lease.holder().session().connection()))
-                .map(Supplier::get);
+    /** Returns what this node knows about the locks with these numbers, in the same order. */
+    public CompletionStage<List<LockFacts>> facts(List<Long> numbers) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    Map<Long, Lock> locks = new HashMap<>();
+                    view().locks().values().forEach(lock -> locks.put(lock.number(), lock));
+                    return numbers.stream()
+                            .map(locks::get)
+                            .map(lock -> lock == null ? LockFacts.UNKNOWN : facts(lock))
+                            .toList();
+                },
+                runtime.tasks());
     }
 
-    /** Returns the time until a lock expires. Only the leader knows that time. */
-    public OptionalLong remainingMillis(Lock lock) {
-        return timer.remainingMillis(lock);
+    /** Returns what this node knows about a lock. */
+    public LockFacts facts(Lock lock) {
+        Optional<Caller> holder =
+                lock.lease()
+                        .map(lease -> callers.get(lease.holder().session().connection()))
+                        .map(Supplier::get);
+        return new LockFacts(
+                holder.map(Caller::ip).orElse(""),
+                holder.map(Caller::app).orElse(""),
+                timer.remainingMillis(lock).orElse(-1));
     }
 
     /**
@@ -149,7 +167,7 @@ public final class LockService implements AutoCloseable {
      */
     public void disconnect(LockClient client) {
         client.close();
-        addresses.remove(client.connection());
+        callers.remove(client.connection());
         if (notifier.remove(client) && machine.view().waiters() > 0) {
             var _ = cluster.log().append(new LockCommand.Disconnect(client.connection()));
         }

@@ -31,7 +31,8 @@ public interface PeerNetwork {
         SETTINGS(10),
         LINK_CONTROL(11),
         LOGIN_REPORT(12),
-        TRENDS(13);
+        TRENDS(13),
+        LOCKS(14);
 
         private final int number;
 
