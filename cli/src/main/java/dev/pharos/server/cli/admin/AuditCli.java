@@ -38,7 +38,7 @@ public final class AuditCli implements Callable<Integer> {
                         .toList();
         command.result(json -> json.objects("changes", changes, JsonWriter::members));
         command.listing(changes)
-                .column(new Phrase("TIME"), one -> Words.instant(one.number("time", 0)))
+                .column(new Phrase("TIME"), one -> Words.time(one.number("time", 0)))
                 .column(new Phrase("USER"), one -> BuiltInUsers.describe(one.text("user", "")))
                 .column(new Phrase("ADDRESS"), one -> one.text("ip", ""))
                 .column(Phrase.inContext("stored change", "CHANGE"), one -> one.phrase("change"))

@@ -12,13 +12,13 @@ import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -167,7 +167,7 @@ public final class WebhookCli {
     }
 
     private static Phrase time(long millis) {
-        return millis == 0 ? new Phrase("never") : Phrase.of(Instant.ofEpochSecond(millis / 1000));
+        return millis == 0 ? new Phrase("never") : Phrase.of(Words.time(millis));
     }
 
     @Command(description = "Add a webhook.")

@@ -7,6 +7,7 @@ import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.cluster.raft.snapshot.BackupFile;
 import dev.pharos.server.cluster.raft.snapshot.NodeSnapshotSource;
 import dev.pharos.server.files.FileUtils;
@@ -105,9 +106,7 @@ record BackupSummary(
     void print(OutputFormat format, Phrase title, Path file) {
         format.result(json -> members(json, file));
         format.line(title);
-        TextTable table =
-                new TextTable(
-                        new Phrase("TAKEN"), Instant.ofEpochMilli(contents.atMillis()).toString());
+        TextTable table = new TextTable(new Phrase("TAKEN"), Words.time(contents.atMillis()));
         table.row(new Phrase("REVISION"), counts.revision());
         table.row(new Phrase("CONFIGURATIONS"), counts.configs());
         table.row(new Phrase("HISTORY"), counts.history());

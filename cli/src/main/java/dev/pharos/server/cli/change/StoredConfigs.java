@@ -11,6 +11,7 @@ import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,9 +40,28 @@ public record StoredConfigs(OpsClient ops) {
         return detail(options.toParameters(Map.of()));
     }
 
+    /** Works like {@link #detail}. A refusal explains why a command that writes must also read. */
+    public Optional<JsonObject> detailToReplace(ConfigOptions options) throws IOException {
+        NodeClient.Response response =
+                ops.node().find(CONFIGS, options.toParameters(Map.of("show", "all")));
+        if (response.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+            throw new PhrasedException(
+                    new Phrase(
+                                    "not published: this command needs the permissions"
+                                            + " to read and to change"
+                                            + " {name}; {reason}")
+                            .with("name", options)
+                            .with("reason", Phrase.messageOf(ops.node().refused(response))));
+        }
+        return detail(response);
+    }
+
     private Optional<JsonObject> detail(Map<String, String> query) throws IOException {
         query.put("show", "all");
-        NodeClient.Response response = ops.node().find(CONFIGS, query);
+        return detail(ops.node().find(CONFIGS, query));
+    }
+
+    private Optional<JsonObject> detail(NodeClient.Response response) throws IOException {
         return response.isSuccess() && response.body().isEmpty()
                 ? Optional.empty()
                 : Optional.of(ops.node().object(response));

@@ -120,7 +120,7 @@ final class ConfigPutCli implements Callable<Integer> {
         OpsClient ops = command.ops();
         NodeClient node = ops.node();
         StoredConfigs stored = new StoredConfigs(ops);
-        Optional<JsonObject> before = stored.detail(options);
+        Optional<JsonObject> before = stored.detailToReplace(options);
         Map<String, String> form = new TreeMap<>(options.toParameters(Map.of("content", text)));
         type.or(() -> before.flatMap(one -> one.text("type")).filter(name -> !name.isEmpty()))
                 .or(() -> ConfigTypes.ofName(options.dataId()))

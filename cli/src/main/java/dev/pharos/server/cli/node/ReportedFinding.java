@@ -6,6 +6,7 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.FindingJson;
+import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.diagnosis.ClusterDiagnosis;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
@@ -119,7 +120,7 @@ record ReportedFinding(JsonObject json) {
         IntStream.range(0, json.texts("details").size())
                 .mapToObj(i -> Phrase.computed(language -> texts(language).texts("details").get(i)))
                 .forEach(detail -> lines.add(DETAILS.plus(detail)));
-        json.text("since").ifPresent(time -> lines.add(SINCE.plus(time)));
+        json.text("since").ifPresent(time -> lines.add(SINCE.plus(Words.time(time))));
         if (json.has("nodes")) {
             lines.add(NODES.plus(Phrase.list(json.texts("nodes"))));
         }

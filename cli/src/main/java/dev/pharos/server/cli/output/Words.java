@@ -4,9 +4,10 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.files.Platform;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 
 /** Formats the names, numbers and times that several commands print. */
@@ -32,6 +33,15 @@ public final class Words {
         return TIME.format(Instant.ofEpochMilli(epochMillis).atZone(ZoneId.systemDefault()));
     }
 
+    /** Formats a time that a node has sent in ISO 8601, and keeps any other text. */
+    public static String time(String iso) {
+        try {
+            return time(OffsetDateTime.parse(iso).toInstant().toEpochMilli());
+        } catch (DateTimeParseException _) {
+            return iso;
+        }
+    }
+
     /** Returns the name of a configuration within its namespace. */
     public static String name(ConfigKey key) {
         return key.group() + "/" + key.dataId();
@@ -55,11 +65,6 @@ public final class Words {
                 + quoted(key.group())
                 + " --namespace "
                 + quoted(key.namespace().id());
-    }
-
-    /** Returns a time in UTC, without fractions of a second. */
-    public static Instant instant(long epochMillis) {
-        return Instant.ofEpochMilli(epochMillis).truncatedTo(ChronoUnit.SECONDS);
     }
 
     /** Returns the English texts, for the output of {@code --json}. */

@@ -42,7 +42,7 @@ final class EventText {
                     (reason.flag("exact", true)
                                     ? new Phrase("no heartbeat since {time}")
                                     : new Phrase("no heartbeat since {time} or earlier"))
-                            .with("time", Words.instant(reason.number("since", 0)));
+                            .with("time", Words.time(reason.number("since", 0)));
             case "CONNECTION_ENDED" ->
                     new Phrase("the connection {id} has ended")
                             .with("id", reason.text("connection", ""));
@@ -83,7 +83,10 @@ final class EventText {
                         part(
                                 Phrase.inContext("event", ", user "),
                                 BuiltInUsers.describe(reason.text("user", ""))))
-                .plus(part(Phrase.inContext("event", ", application "), reason.text("app", "")))
+                .plus(
+                        part(
+                                Phrase.inContext("event", ", application "),
+                                BuiltInUsers.describe(reason.text("app", ""))))
                 .plus(part(Phrase.inContext("event", ", client "), reason.text("agent", "")))
                 .plus(
                         part(

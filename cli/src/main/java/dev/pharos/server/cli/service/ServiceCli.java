@@ -15,7 +15,6 @@ import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -299,8 +298,8 @@ public final class ServiceCli {
         }
     }
 
-    private static Instant time(JsonObject event) {
-        return Words.instant(event.number("time", 0));
+    private static String time(JsonObject event) {
+        return Words.time(event.number("time", 0));
     }
 
     private static Function<JsonObject, Object> flag(String field) {
