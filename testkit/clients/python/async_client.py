@@ -1,6 +1,9 @@
 """Client for the asynchronous API of nacos-sdk-python, since 2.0, which uses gRPC."""
 
+import io
 import os
+import sys
+import zipfile
 
 from v2.nacos import (
     BatchRegisterInstanceParam,
@@ -39,6 +42,8 @@ class Client:
         self.options = options
         self.naming = None
         self.config = None
+        self.ai = None
+        self.settings = None
 
     async def open(self, _command, _reply):
         home = os.path.expanduser("~")
@@ -52,10 +57,34 @@ class Client:
             .cache_dir(os.path.join(home, "cache"))
         )
         config = builder.build().set_update_cache_when_empty(True)
+        self.settings = config
         self.naming = await NacosNamingService.create_naming_service(config)
         self.config = await NacosConfigService.create_config_service(config)
         for sdk in (self.naming, self.config):
             sdk.logger.propagate = True  # standard error, besides its own files
+
+    async def ai_get(self, command, reply):
+        # Version 2.0 of the SDK does not have these modules.
+        from v2.nacos.ai.model import ai_param
+        from v2.nacos.ai.nacos_ai_service import NacosAIService
+
+        async def changed(_key, prompt):
+            print("the prompt is now", prompt.version, file=sys.stderr, flush=True)
+
+        if self.ai is None:
+            self.settings.ai_transport_mode = self.options["nacosAiTransportMode"]
+            self.ai = await NacosAIService.create_ai_service(self.settings)
+        what, name = command.need("what"), command.need("name")
+        if what == "skill":
+            request = ai_param.DownloadSkillParam(skill_name=name, label=command.need("label"))
+            archive = zipfile.ZipFile(io.BytesIO(await self.ai.download_skill_zip(request)))
+            reply.add("files", " ".join(archive.namelist()))
+        elif what == "prompt":
+            request = ai_param.GetPromptParam(prompt_key=name, version=command.get("version"))
+            reply.add("text", (await self.ai.get_prompt(request)).render({}))
+        else:
+            request = ai_param.SubscribePromptParam(prompt_key=name, subscribe_callback=changed)
+            await self.ai.subscribe_prompt(request)
 
     async def register(self, command, reply):
         request = instance(command, command.need("service"), command.group())

@@ -1,6 +1,8 @@
 package dev.pharos.client.driver;
 
 import com.alibaba.nacos.common.utils.JacksonUtils;
+import com.alibaba.nacos.maintainer.client.ai.AiMaintainerFactory;
+import com.alibaba.nacos.maintainer.client.ai.AiMaintainerService;
 import com.alibaba.nacos.maintainer.client.config.ConfigMaintainerFactory;
 import com.alibaba.nacos.maintainer.client.naming.NamingMaintainerFactory;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -47,10 +49,13 @@ public final class Driver {
         Line reply = new Line("reply").with("id", command.need("id"));
         try {
             if (command.verb().equals("open")) {
+                AiMaintainerService ai = AiMaintainerFactory.createAiMaintainerService(properties);
                 services =
                         List.of(
                                 ConfigMaintainerFactory.createConfigMaintainerService(properties),
-                                NamingMaintainerFactory.createNamingMaintainerService(properties));
+                                NamingMaintainerFactory.createNamingMaintainerService(properties),
+                                ai.skill(),
+                                ai.prompt());
             } else {
                 JsonNode arguments = JacksonUtils.toObj(command.need("arguments"));
                 reply.with("result", JacksonUtils.toJson(call(command.verb(), arguments)));
@@ -75,6 +80,7 @@ public final class Driver {
                                         arguments.get(i).toString(),
                                         method.getGenericParameterTypes()[i]);
                     }
+                    method.setAccessible(true); // The class of a service may not be public.
                     return method.invoke(service, values);
                 }
             }
@@ -87,7 +93,8 @@ public final class Driver {
         Class<?>[] types = method.getParameterTypes();
         boolean fits = types.length == arguments.size();
         for (int i = 0; fits && i < types.length; i++) {
-            boolean isText = types[i] == String.class || types[i].isEnum();
+            boolean isText =
+                    types[i] == String.class || types[i] == byte[].class || types[i].isEnum();
             fits = arguments.get(i).isNull() || arguments.get(i).isTextual() == isText;
         }
         return fits;

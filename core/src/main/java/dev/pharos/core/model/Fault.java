@@ -24,6 +24,8 @@ public sealed interface Fault {
         MCP_VERSION(Phrase.inContext("topic", "MCP version")),
         AGENT(Phrase.inContext("topic", "agent")),
         AGENT_VERSION(Phrase.inContext("topic", "agent version")),
+        /** A version of a skill or a prompt. */
+        VERSION(Phrase.inContext("topic", "version")),
         REQUEST(Phrase.inContext("topic", "change request")),
         WEIGHT(Phrase.inContext("topic", "weight")),
         SELECTOR(Phrase.inContext("topic", "selector")),

@@ -52,6 +52,8 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
         context.addTurboFilter(new LogRateLimiter(context, System::nanoTime));
         context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.WARN);
         context.getLogger("dev.pharos").setLevel(Level.INFO);
+        // Netty warns on a machine without a MAC address, but a random id works just as well.
+        context.getLogger("io.netty.util.internal.MacAddressUtil").setLevel(Level.ERROR);
         context.getLogger(SNAPSHOTS).setLevel(Level.ERROR);
         DATABASE_LIBRARIES.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
         context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(standardError(context));

@@ -957,6 +957,12 @@ public final class SettingKeys {
                             + " discovery. If clients must log in, Prometheus can log in"
                             + " with HTTP Basic authentication.");
 
+    public static final SettingKey<Boolean> SKILL_INDEX =
+            HTTP.guard(
+                    SettingKey.flag("nacos.ai.skill.registry.enabled", false),
+                    "Serves the skills with the scope PUBLIC at /registry/NAMESPACE, for npx skills"
+                            + " add. Anybody can then download these skills without a login.");
+
     private static final SettingGroup GRPC = new SettingGroup("gRPC");
     public static final SettingKey<Long> GRPC_MESSAGE_MAX =
             GRPC.equal(

@@ -42,10 +42,6 @@ record UnsupportedFeatures(Placeholders placeholders) {
                             "nacosai(mcp)?registryenabled",
                             "true",
                             new Phrase("the MCP registry protocol")),
-                    new Switch(
-                            "nacosaiskillregistryenabled",
-                            "true",
-                            new Phrase("the registry of skills")),
                     new Switch("nacosaiardenabled", "true", new Phrase("the ARD protocol")),
                     new Switch("nacosextplugindirs", ".+", new Phrase("plugins")));
 

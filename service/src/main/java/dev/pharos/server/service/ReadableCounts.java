@@ -4,6 +4,7 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -21,7 +22,7 @@ public record ReadableCounts(
         NamingStateMachine naming, ConfigStateMachine configs, AccessControl access) {
     /**
      * The numbers of services, instances and configurations that a caller may read. A configuration
-     * that has only gray releases is not counted.
+     * that has only gray releases is not counted. Neither is an {@link InternalConfig}.
      */
     public record Counts(long services, long instances, long configs) {}
 
@@ -49,7 +50,11 @@ public record ReadableCounts(
                 services.stream().mapToLong(view -> view.instances().size()).sum(),
                 allConfigs.stream()
                         .map(EncodedValue::value)
-                        .filter(view -> view.formal().isPresent())
+                        .filter(
+                                view ->
+                                        view.formal()
+                                                .filter(one -> !InternalConfig.is(one))
+                                                .isPresent())
                         .filter(view -> isAdmin || mayRead.test(Resource.of(view.key())))
                         .count());
     }

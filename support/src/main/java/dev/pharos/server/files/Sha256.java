@@ -3,6 +3,7 @@ package dev.pharos.server.files;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 
 /** Computes SHA-256 digests. */
 public final class Sha256 {
@@ -14,6 +15,11 @@ public final class Sha256 {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("this Java runtime does not support SHA-256", e);
         }
+    }
+
+    /** Returns the digest in lower-case hex. */
+    public static String hex(byte[] bytes) {
+        return HexFormat.of().formatHex(newDigest().digest(bytes));
     }
 
     /** Returns the digest of a text in UTF-8. */

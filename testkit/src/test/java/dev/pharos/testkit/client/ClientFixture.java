@@ -6,6 +6,7 @@ import dev.pharos.testkit.cluster.NodeProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -90,8 +91,13 @@ final class ClientFixture implements AutoCloseable {
     /** Starts a client with this name and password. */
     ClientProcess clientWithAccount(
             ClientRelease release, String name, String user, String password) {
-        Map<String, String> properties =
-                Map.of("serverAddr", node.address(), "username", user, "password", password);
+        return clientWith(release, name, Map.of("username", user, "password", password));
+    }
+
+    /** Starts a client with additional properties. */
+    ClientProcess clientWith(ClientRelease release, String name, Map<String, String> more) {
+        Map<String, String> properties = new HashMap<>(more);
+        properties.put("serverAddr", node.address());
         return client(release, new ClientWorkspace(name, folder.resolve(name), properties));
     }
 

@@ -1,8 +1,14 @@
 package dev.pharos.testkit.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Base64;
 import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -157,6 +163,63 @@ final class MaintainerClientIT {
         expect("getCurrentClients", "", "{}");
         expect("getClusterLoaderMetrics", "", "'memberCount':1");
         expect("getMetrics", "false", "'status':'UP'");
+    }
+
+    @Test
+    @DisplayName("skills")
+    void uploadsPublishesAndRemovesASkill() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            zip.putNextEntry(new ZipEntry("SKILL.md"));
+            zip.write("---\nname: pdf\ndescription: Fills forms\n---\n".getBytes(UTF_8));
+        }
+        String upload =
+                "'public','" + Base64.getEncoder().encodeToString(bytes.toByteArray()) + "',false";
+        String skill = "'public','pdf'";
+        expect("uploadSkillFromZip", upload, "pdf");
+        expect("submit", skill + ",null", "0.0.1");
+        expect("publish", skill + ",'0.0.1',true", TRUE);
+        expect("updateLabels", skill + ",'{\\'stable\\':\\'0.0.1\\'}'", TRUE);
+        expect("updateBizTags", skill + ",'office'", TRUE);
+        expect("updateScope", skill + ",'PUBLIC'", TRUE);
+        expect(
+                "getSkillMeta",
+                skill,
+                "'stable':'0.0.1'",
+                "'status':'online'",
+                "'scope':'PUBLIC'",
+                "office");
+        expect("getSkillVersionDetail", skill + ",'0.0.1'", "name: pdf");
+        expect("uploadSkillFromZip", upload, "pdf");
+        expect("deleteDraft", skill, TRUE);
+        expect("changeOnlineStatus", skill + ",'skill',null,false", TRUE);
+        assertThat(expect("listSkills", "'public','p','blur',1,10", "'enable':false"))
+                .doesNotContain("0.0.2");
+        expect("deleteSkill", skill, TRUE);
+    }
+
+    @Test
+    @DisplayName("prompts")
+    void publishesLabelsAndRemovesAPrompt() {
+        String prompt = "'public','hi'";
+        expect("publishPrompt", prompt + ",'1.0.0','Hello','first','Greets','a,b'", TRUE);
+        expect("bindLabel", prompt + ",'stable','1.0.0'", TRUE);
+        expect(
+                "queryPromptDetail",
+                prompt + ",null,'stable'",
+                "'template':'Hello'",
+                "'srcUser':'nacos'");
+        expect("updatePromptMetadata", prompt + ",'Says hello','c'", TRUE);
+        expect("unbindLabel", prompt + ",'stable'", TRUE);
+        expect(
+                "getPromptMeta",
+                prompt,
+                "Says hello",
+                "'labels':{'latest':'1.0.0'}",
+                "'versions':['1.0.0']");
+        expect("listPrompts", "'public','h','blur','c',1,10", "'bizTags':['c']");
+        expect("listPromptVersions", prompt + ",1,10", "'commitMsg':'first'");
+        expect("deletePrompt", prompt, TRUE);
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** nacos-client 3.2: gRPC, and AI functions that Pharos does not support. */
+/** nacos-client 3.2: gRPC. {@link SkillsClientIT} tests its skills and prompts. */
 @UnderTest(ClientRelease.NACOS_3_2)
 @Thorough
 @ResourceLock("clients, second lane")
@@ -20,16 +20,15 @@ final class Nacos32ClientIT implements GrpcClient {
     private static final Pattern CONNECTION = Pattern.compile("\"connectionId\":\"[^\"]+\"");
 
     @Test
-    @DisplayName("unsupported features")
-    void learnsWhatIsUnsupportedAndKeepsItsConnection() throws IOException {
+    @DisplayName("missing resources")
+    void learnsWhatIsMissingAndKeepsItsConnection() throws IOException {
         try (ClientFixture fixture = new ClientFixture("unsupported")) {
             ClientProcess client = fixture.client(ClientRelease.NACOS_3_2, "client");
             client.call("mcp-release", "name", "weather", "version", "1.0.0");
             client.call("ai-get", "what", "mcp", "name", "weather");
             List<String> before = connections(fixture);
 
-            assertThat(error(client, "prompt")).contains("Pharos does not support prompts");
-            assertThat(error(client, "skill")).contains("Pharos does not support skills");
+            assertThat(error(client, "prompt")).contains("prompt any not found");
             // Version 3.2.1 reads agent specs as plain configurations, which no server can refuse.
             assertThat(client.call("ai-get", "what", "agentspec", "name", "any").find("spec"))
                     .contains("null");
@@ -37,8 +36,6 @@ final class Nacos32ClientIT implements GrpcClient {
             assertThat(client.attempt("ai-get", "what", "mcp", "name", "weather").find("version"))
                     .contains("1.0.0");
             assertThat(connections(fixture)).isNotEmpty().containsAll(before);
-            assertThat(client.hasLogged("Send request fail, request = QueryPromptRequest"))
-                    .isFalse();
         }
     }
 

@@ -95,11 +95,7 @@ final class RollingUpgradeFaultIT {
                                 () -> second.restartWith(ServerBuild.current()),
                                 Thread::startVirtualThread);
                 Awaitility.await("the node names the outage")
-                        .until(
-                                () ->
-                                        second.output()
-                                                .substring(before)
-                                                .contains("unreachable"));
+                        .until(() -> second.output().substring(before).contains("unreachable"));
                 server.restart();
                 starting.join();
                 assertNodesWorkTogether(cluster, 1);

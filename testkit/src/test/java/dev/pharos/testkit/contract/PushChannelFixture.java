@@ -20,6 +20,7 @@ import dev.pharos.server.api.http.AllowedOrigins;
 import dev.pharos.server.api.http.Authenticator;
 import dev.pharos.server.api.http.HttpServer;
 import dev.pharos.server.api.json.ai.AgentDocuments;
+import dev.pharos.server.api.json.ai.AssetDocuments;
 import dev.pharos.server.api.json.ai.McpDocuments;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.api.net.UdpSender;
@@ -34,6 +35,7 @@ import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.agent.AgentService;
+import dev.pharos.server.service.asset.AssetService;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
@@ -184,6 +186,7 @@ final class PushChannelFixture implements AutoCloseable {
                         locks(log, state),
                         new McpService(access, versions, endpoints, new McpDocuments()),
                         new AgentService(versions, endpoints, new AgentDocuments()),
+                        new AssetService(versions, new AssetDocuments()),
                         withoutMetrics(),
                         (_, anonymous, _) -> CompletableFuture.completedStage(anonymous));
         grpc =

@@ -85,6 +85,12 @@ final class ConsoleTest {
 
     @Test
     @Tag("all")
+    void managesSkillsAndHasNoDetours() throws Exception {
+        browseAtOneNode("console-skills", "skills", "detours");
+    }
+
+    @Test
+    @Tag("all")
     void changesConfigurationsSafely() throws Exception {
         browseAtOneNode("console-review", "review", "webhooks");
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.server.api.http.Forms;
 import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue;
 import dev.pharos.testkit.golden.json.JsonValue.Members;
@@ -117,6 +118,11 @@ record Api(int port, Queue<String> acknowledged) {
                 headers.put(name, value);
             }
             return this;
+        }
+
+        Request upload(byte[] zip) {
+            Forms.Upload form = Forms.upload(zip);
+            return body(form.type(), form.body());
         }
 
         Request body(String type, byte[] bytes) {

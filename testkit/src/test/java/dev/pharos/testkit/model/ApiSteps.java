@@ -8,7 +8,6 @@ import dev.pharos.testkit.model.Model.Membership;
 import dev.pharos.testkit.model.Model.Right;
 import dev.pharos.testkit.model.Model.Space;
 import dev.pharos.testkit.model.Model.Version;
-import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -244,18 +243,11 @@ record ApiSteps(Api api, Model model, Choices choose) {
     }
 
     void upload(String namespace, String policy, byte[] zip) {
-        ByteArrayOutputStream form = new ByteArrayOutputStream();
-        form.writeBytes(
-                ("--form-part\r\nContent-Disposition: form-data;"
-                                + " name=\"file\"; filename=\"a.zip\"\r\n\r\n")
-                        .getBytes(UTF_8));
-        form.writeBytes(zip);
-        form.writeBytes("\r\n--form-part--\r\n".getBytes(UTF_8));
         api.request("POST", CONFIG + "/import")
                 .with("namespaceId", namespace)
                 .with("policy", policy)
                 .with("srcUser", "importer")
-                .body("multipart/form-data; boundary=form-part", form.toByteArray())
+                .upload(zip)
                 .send()
                 .expect(true);
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.testkit.model.Model.ConfigName;
 import dev.pharos.testkit.model.Model.Version;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -118,7 +119,8 @@ record FeatureSteps(Api api, Model model, Choices choose) {
     }
 
     /**
-     * Creates or removes an agent, and registers an endpoint. A protected namespace refuses both.
+     * Creates or removes an agent and its skill, and registers an endpoint. A protected namespace
+     * refuses all of that.
      */
     String changeAgent() {
         boolean isAllowed = !model.protectedNamespaces.contains(PROD);
@@ -135,6 +137,7 @@ record FeatureSteps(Api api, Model model, Choices choose) {
                 .with(exists ? "agentName" : "agentCard", exists ? name : card)
                 .send()
                 .expect(isAllowed);
+        changeSkill(name, exists, isAllowed);
         api.request("POST", "/v3/admin/ns/instance")
                 .with("namespaceId", PROD)
                 .with("groupName", choose.of("agent-endpoints", "mcp-endpoints"))
@@ -147,6 +150,36 @@ record FeatureSteps(Api api, Model model, Choices choose) {
             model.agents.add(name);
         }
         return (exists ? "remove" : "create") + " agent " + name + (isAllowed ? "" : ", refused");
+    }
+
+    private void changeSkill(String name, boolean exists, boolean isAllowed) {
+        String skills = "/v3/admin/ai/skills";
+        if (!exists) {
+            api.request("POST", skills + "/upload")
+                    .with("namespaceId", PROD)
+                    .upload(Zips.of(filesOfSkill(name)))
+                    .send()
+                    .expect(isAllowed);
+        }
+        api.request(exists ? "DELETE" : "POST", exists ? skills : skills + "/submit")
+                .with("namespaceId", PROD)
+                .with("skillName", name)
+                .send()
+                .expect(isAllowed);
+    }
+
+    /** Returns files that no database could store as they are, or that do not parse. */
+    static Map<String, String> filesOfSkill(String name) {
+        String main = "---\nname: " + name + "\ndescription: 描述\n---\n";
+        return Map.of(
+                name + "/SKILL.md",
+                main,
+                name + "/a/empty.py",
+                "",
+                name + "/zero.txt",
+                "a\0b",
+                name + "/broken.json",
+                "{ ");
     }
 
     /**

@@ -331,6 +331,19 @@ record Reads(Api api, Store store, Model model) {
                 .map(json -> text(json, "name"))
                 .as("agents")
                 .containsExactlyInAnyOrderElementsOf(model.agents);
+        for (String name : List.of("one", "two")) {
+            var skill =
+                    api.get("/v3/client/ai/skills")
+                            .with("namespaceId", ReviewSteps.PROD)
+                            .with("name", name)
+                            .send();
+            assertThat(Zips.files(skill.bytes()))
+                    .as("skill %s", name)
+                    .isEqualTo(
+                            model.agents.contains(name)
+                                    ? FeatureSteps.filesOfSkill(name)
+                                    : Map.of());
+        }
     }
 
     /** Compares the findings about lost safeguards, which follow a change after a few seconds. */

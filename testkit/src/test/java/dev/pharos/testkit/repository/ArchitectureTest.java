@@ -79,6 +79,8 @@ final class ArchitectureTest {
 
     private static final String SERVICE_SHARED = "dev.pharos.server.service";
     private static final String SERVICE_ACCOUNT = "dev.pharos.server.service.account..";
+    private static final String SERVICE_ASSET = "dev.pharos.server.service.asset..";
+    private static final String SERVICE_LAYOUT = "dev.pharos.server.service.layout..";
     private static final String SERVICE_AGENT = "dev.pharos.server.service.agent..";
     private static final String SERVICE_CONFIG = "dev.pharos.server.service.config..";
     private static final String SERVICE_ENCRYPTION = "dev.pharos.server.service.encryption..";
@@ -114,6 +116,7 @@ final class ArchitectureTest {
     private static final String API_UDP = "dev.pharos.server.api.udp..";
     private static final String API_NODE = "dev.pharos.server.api.node..";
     private static final String API_AGENT = "dev.pharos.server.api.agent..";
+    private static final String API_ASSET = "dev.pharos.server.api.asset..";
     private static final String API_MCP = "dev.pharos.server.api.mcp..";
 
     /** Main classes of all modules. */
@@ -237,21 +240,26 @@ final class ArchitectureTest {
     void packagesOfTheServicesUseOnlyTheirLowerLayers() {
         checkLayers(
                 SERVICE,
-                layer(SERVICE_SHARED),
+                layer(SERVICE_LAYOUT),
+                layer(SERVICE_SHARED).mayUse(SERVICE_LAYOUT),
                 layer(SERVICE_MEMORY).mayUse(SERVICE_SHARED),
                 layer(SERVICE_LOCK).mayUse(SERVICE_SHARED),
-                layer(SERVICE_OVERVIEW).mayUse(SERVICE_SHARED),
+                layer(SERVICE_OVERVIEW).mayUse(SERVICE_LAYOUT, SERVICE_SHARED),
                 layer(SERVICE_WEBHOOK).mayUse(SERVICE_SHARED),
-                layer(SERVICE_ACCOUNT).mayUse(SERVICE_SHARED),
-                layer(SERVICE_CONFIG).mayUse(SERVICE_MEMORY, SERVICE_SHARED),
+                layer(SERVICE_ACCOUNT).mayUse(SERVICE_LAYOUT, SERVICE_SHARED),
+                layer(SERVICE_CONFIG).mayUse(SERVICE_LAYOUT, SERVICE_MEMORY, SERVICE_SHARED),
                 layer(SERVICE_ENCRYPTION).mayUse(SERVICE_SHARED),
                 layer(SERVICE_REVIEW).mayUse(SERVICE_CONFIG, SERVICE_SHARED),
                 layer(SERVICE_NAMING).mayUse(SERVICE_MEMORY, SERVICE_SHARED),
                 layer(SERVICE_LINK).mayUse(SERVICE_CONFIG, SERVICE_NAMING, SERVICE_SHARED),
                 layer(SERVICE_RETENTION).mayUse(SERVICE_CONFIG, SERVICE_NAMING),
                 layer(SERVICE_VERSIONED).mayUse(SERVICE_CONFIG, SERVICE_NAMING, SERVICE_SHARED),
-                layer(SERVICE_AGENT).mayUse(SERVICE_VERSIONED, SERVICE_CONFIG, SERVICE_SHARED),
-                layer(SERVICE_MCP).mayUse(SERVICE_VERSIONED, SERVICE_CONFIG, SERVICE_SHARED));
+                layer(SERVICE_AGENT)
+                        .mayUse(SERVICE_LAYOUT, SERVICE_VERSIONED, SERVICE_CONFIG, SERVICE_SHARED),
+                layer(SERVICE_ASSET)
+                        .mayUse(SERVICE_LAYOUT, SERVICE_VERSIONED, SERVICE_CONFIG, SERVICE_SHARED),
+                layer(SERVICE_MCP)
+                        .mayUse(SERVICE_LAYOUT, SERVICE_VERSIONED, SERVICE_CONFIG, SERVICE_SHARED));
     }
 
     @Test
@@ -297,6 +305,7 @@ final class ArchitectureTest {
                 endpoints(API_TRANSFER, API_CONFIG),
                 endpoints(API_REVIEW, API_CONFIG, API_TRANSFER),
                 endpoints(API_MCP),
+                endpoints(API_ASSET, API_TRANSFER),
                 endpoints(API_AGENT),
                 endpoints(API_WEBHOOK, API_NET),
                 endpoints(API_LINK),

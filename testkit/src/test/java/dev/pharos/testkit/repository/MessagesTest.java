@@ -44,7 +44,8 @@ final class MessagesTest {
             Repository.top().resolve("core/src/main/resources/translations");
 
     /** The names that Chinese texts use unchanged. */
-    private static final Set<String> NAMES = Set.of("Agent", "Agent Card", "Data ID", "Webhook");
+    private static final Set<String> NAMES =
+            Set.of("Agent", "Agent Card", "Candidate", "Data ID", "Follower", "Leader", "Webhook");
 
     /** The texts of the command line that stay English, as the file name and the text's start. */
     private static final List<String> ENGLISH =
@@ -56,7 +57,7 @@ final class MessagesTest {
                     "ConfigRemoveCli.java Remove ",
                     "ConfigSyncCli.java Sync ",
                     // These texts are contents of files, of HTTP headers or of the JSON output.
-                    "DemoMain.java orders:",
+
                     "FolderIndex.java # Written by",
                     "NodeClient.java Bearer ",
                     "SettingsCli.java command line",

@@ -43,6 +43,7 @@ import dev.pharos.server.service.config.GrayRule;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.search.ConfigListService;
 import dev.pharos.server.service.config.search.ConfigListService.Filter;
+import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.StageFailures;
@@ -65,12 +66,6 @@ public record ConsoleConfigEndpoints(
             Comparator.comparing((ListeningClient one) -> one.client().app())
                     .thenComparing(one -> AddressOrder.key(one.client().ip()))
                     .thenComparing(one -> one.client().id());
-
-    private static final List<String> INTERNAL_TAGS =
-            List.of(
-                    "nacos.internal.config=mcp",
-                    "nacos.internal.config=agent",
-                    "nacos.internal.config=agent-version");
 
     private static final Param<String> DATA_ID = text("dataId").or("");
     private static final Param<String> GROUP = text("groupName").or("");
@@ -102,11 +97,16 @@ public record ConsoleConfigEndpoints(
     private static final Param<Optional<Boolean>> INTERNAL =
             text("internal")
                     .about(
-                            "true lists only the configurations that store MCP servers and agents;"
-                                    + " false leaves them out")
+                            "true lists only the configurations that store MCP servers, agents,"
+                                    + " skills and prompts; false leaves them out")
                     .flag()
                     .optional();
 
+    private static final Param<Comparator<Configuration>> ORDER =
+            Param.of(
+                    text("sort").oneOf(Sort.class).or(Sort.CREATED),
+                    text("descending").flag().or(false),
+                    (sort, descends) -> descends ? sort.order().reversed() : sort.order());
     private static final Param<Filter> NAME_FILTER =
             Param.of(
                     NAMESPACE,
@@ -136,6 +136,22 @@ public record ConsoleConfigEndpoints(
                     .optional();
     private static final Param<Long> ROW = text("row").longInteger().required();
 
+    private enum Sort {
+        CREATED,
+        DATA_ID,
+        GROUP,
+        CHANGED;
+
+        Comparator<Configuration> order() {
+            return switch (this) {
+                case CREATED -> Comparator.comparingLong(Configuration::id);
+                case DATA_ID -> Comparator.comparing(one -> one.key().dataId());
+                case GROUP -> Comparator.comparing(Configuration::key);
+                case CHANGED -> Comparator.comparingLong(one -> one.modified().atMillis());
+            };
+        }
+    }
+
     /**
      * A configuration without its content.
      *
@@ -148,6 +164,7 @@ public record ConsoleConfigEndpoints(
             String id,
             String type,
             String appName,
+            String desc,
             long modifyTime) {}
 
     /**
@@ -213,7 +230,7 @@ public record ConsoleConfigEndpoints(
                         .confirms(this::edit),
                 get(USER, "Searches for configurations by a part of their name or content")
                         .at("/v3/console/ops/config/list")
-                        .takes(FILTER, INTERNAL, PAGE)
+                        .takes(FILTER, INTERNAL, ORDER, PAGE)
                         .answersPage(ConfigSummary.class, this::list),
                 get(USER, "Exports the configurations that match a search as a zip file")
                         .at("/v3/console/ops/config/export")
@@ -277,7 +294,11 @@ public record ConsoleConfigEndpoints(
         Optional<Boolean> internal = request.get(INTERNAL);
         List<Configuration> found =
                 lists.find(request.caller(), request.get(FILTER)).stream()
-                        .filter(one -> internal.isEmpty() || internal.get() == isInternal(one))
+                        .filter(
+                                one ->
+                                        internal.isEmpty()
+                                                || internal.get() == InternalConfig.is(one))
+                        .sorted(request.get(ORDER))
                         .toList();
         return Page.of(found, request.get(PAGE)).map(this::summary);
     }
@@ -289,16 +310,8 @@ public record ConsoleConfigEndpoints(
                 Long.toString(config.id()),
                 config.content().type(),
                 config.metadata().app().orElse(""),
+                config.metadata().desc().orElse(""),
                 config.modified().atMillis());
-    }
-
-    /**
-     * Returns whether a configuration stores an MCP server or an agent. The tag decides, because
-     * users may have their own configurations in a group such as {@code agent}.
-     */
-    private static boolean isInternal(Configuration config) {
-        return config.metadata().tags().orElse(List.of()).stream()
-                .anyMatch(INTERNAL_TAGS::contains);
     }
 
     private HttpResponse export(Request request) {

@@ -28,6 +28,7 @@ public enum ResultCode {
     MCP_VERSION_EXISTS(50_002, "MCP server version has existed"),
     AGENT_NOT_FOUND(50_100, "Agent not found"),
     AGENT_VERSION_NOT_FOUND(50_101, "Agent version not found"),
+    CLIENT_NOT_FOUND(50_404, "HTTP client not found"),
     IMPORT_EMPTY(100_005, "Imported file data is empty"),
     NOTHING_SELECTED(100_006, "No configuration selected");
 

@@ -15,7 +15,6 @@ import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.ai.McpJson;
 import dev.pharos.server.api.json.naming.NameExpression;
 import dev.pharos.server.api.response.Responses;
@@ -26,7 +25,6 @@ import dev.pharos.server.service.mcp.McpService;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Serves the registry of MCP servers, with the API of Nacos 3.0.3 and 3.1. */
@@ -35,9 +33,9 @@ public record McpEndpoints(McpService servers) implements Endpoints {
 
     private static final Param<Optional<String>> ID = text("mcpId").optional();
     private static final Param<Optional<String>> NAME = text("mcpName").optional();
-    private static final Param<McpService.Reference> SERVER =
+    static final Param<McpService.Reference> SERVER =
             Param.of(ID, NAME, NAMESPACE, McpEndpoints::reference);
-    private static final Param<Optional<String>> VERSION = text("version").optional();
+    static final Param<Optional<String>> VERSION = text("version").optional();
     private static final Param<Boolean> IS_PATTERN = text("search").is("blur");
     private static final Param<Boolean> LATEST = text("latest").flag().or(true);
 
@@ -49,7 +47,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                     json("resourceSpecification").optional(),
                     json("endpointSpecification").optional(),
                     McpJson.Sent::new);
-    private static final Param<McpService.Publication> SENT =
+    static final Param<McpService.Publication> SENT =
             Param.of(NAMESPACE, PARTS, McpJson::publication);
 
     @Override
@@ -64,6 +62,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                                 "Shows a version of an MCP server. Identify the server by its id or"
                                         + " its name")
                         .at(PATHS)
+                        .alsoAs("GET", McpClientEndpoints.PATH)
                         .takes(SERVER, VERSION)
                         .blocking(this::detail),
                 post(USER, "Creates an MCP server").at(PATHS).takes(SENT).async(this::create),
@@ -74,10 +73,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                 delete(USER, "Removes one version of an MCP server, or all of its versions")
                         .at(PATHS)
                         .takes(SERVER, VERSION)
-                        .async(Responses.okAfter(this::remove)),
-                get(USER, "Tells Nacos 3.3 clients to use gRPC for all AI features")
-                        .at("/v3/client/ai/capabilities")
-                        .immediate(_ -> capabilities()));
+                        .async(Responses.okAfter(this::remove)));
     }
 
     private CompletionStage<HttpResponse> create(Request request) {
@@ -87,13 +83,6 @@ public record McpEndpoints(McpService servers) implements Endpoints {
 
     private CompletionStage<?> remove(Request request) {
         return servers.remove(request.caller(), request.get(SERVER), request.get(VERSION));
-    }
-
-    private static HttpResponse capabilities() {
-        List<String> lacking = List.of("radV1", "mcp", "skill", "prompt", "agentSpec");
-        Consumer<JsonWriter> flags = json -> lacking.forEach(name -> json.flag(name, false));
-        return Results.object(
-                json -> json.number("schemaVersion", 1).object("capabilities", flags));
     }
 
     private HttpResponse list(Request request) {

@@ -100,7 +100,7 @@ public enum ApiErrors implements ErrorResponder {
 
     private static boolean isConflict(Fault.FailedPrecondition state) {
         return switch (state.topic()) {
-            case MCP_SERVER, MCP_VERSION, AGENT, REQUEST, OVERTAKEN -> true;
+            case MCP_SERVER, MCP_VERSION, AGENT, VERSION, REQUEST, OVERTAKEN -> true;
             default -> false;
         };
     }
@@ -134,6 +134,9 @@ public enum ApiErrors implements ErrorResponder {
     private static ResultCode code(String path, Fault.NotFound missing) {
         if (missing.topic() == Topic.SERVICE && path.endsWith("/instance")) {
             return ResultCode.INSTANCE_INVALID;
+        }
+        if (path.contains("/client/ai/")) {
+            return ResultCode.NOT_FOUND;
         }
         return switch (missing.topic()) {
             case SERVICE ->

@@ -19,21 +19,20 @@ public record UnsupportedPaths(String feature, List<String> prefixes) implements
     /** All unsupported features. They match the table of limits in docs/reference.md. */
     public static final List<UnsupportedPaths> ALL =
             List.of(
-                    of("prompts", "/v3/client/ai/prompt", "/v3/admin/ai/prompt"),
-                    of(
-                            "skills",
-                            "/v3/client/ai/skills",
-                            "/v3/admin/ai/skills",
-                            "/v3/admin/ai/pipelines"),
+                    of("review pipelines", "/v3/admin/ai/pipelines"),
                     of("agent specs", "/v3/client/ai/agentspecs", "/v3/admin/ai/agentspecs"),
                     of("agent discovery", "/v3/client/ai/agents", "/v3/admin/ai/agents"),
                     of("drafts of MCP servers", "/v3/admin/ai/mcp/draft"),
-                    of("MCP over the client's HTTP API", "/v3/client/ai/mcp"),
                     of("the import of MCP tools", "/v3/console/ai/mcp/importToolsFromMcp"),
                     of("plugins", "/v3/admin/core/plugin", "/v3/console/plugin"));
 
     private static UnsupportedPaths of(String feature, String... prefixes) {
         return new UnsupportedPaths(feature, List.of(prefixes));
+    }
+
+    /** Returns the response to a request that needs an unsupported feature. */
+    public static HttpResponse refusal(String feature) {
+        return Results.refusal(501, ResultCode.SERVER_ERROR, "Pharos does not support " + feature);
     }
 
     /**
@@ -49,7 +48,7 @@ public record UnsupportedPaths(String feature, List<String> prefixes) implements
 
     @Override
     public HttpResponse notFound(HttpCall call) {
-        return Results.refusal(501, ResultCode.SERVER_ERROR, "Pharos does not support " + feature);
+        return refusal(feature);
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.rpc.RpcCall.Answerer;
 import dev.pharos.server.service.agent.AgentService;
+import dev.pharos.server.service.asset.AssetService;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.lock.LockService;
 import dev.pharos.server.service.mcp.McpService;
@@ -93,6 +94,7 @@ public final class RpcDispatcher implements PayloadHandler {
             LockService locks,
             McpService mcpServers,
             AgentService agents,
+            AssetService assets,
             PushCounter pushes,
             PayloadAuthenticator authenticator) {}
 
@@ -119,6 +121,7 @@ public final class RpcDispatcher implements PayloadHandler {
         var keys = new PatternRpc<>(runtime, services.configPatterns(), NameFormat.CONFIGS);
         table.put("ConfigFuzzyWatchRequest", redirects.over(keys));
         table.putAll(new McpRpc(services.mcpServers(), encoder).table());
+        table.put("QueryPromptRequest", new PromptRpc(services.assets(), runtime.tasks()));
         table.putAll(new AgentRpc(services.agents(), encoder).table());
     }
 

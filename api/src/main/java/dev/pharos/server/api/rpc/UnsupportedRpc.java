@@ -23,7 +23,6 @@ final class UnsupportedRpc {
     static Map<String, Answerer> table() {
         Answerer discovery = call -> refuse(call, "agent discovery");
         return Map.of(
-                "QueryPromptRequest", call -> refuse(call, "prompts"),
                 "AgentSearchRpcRequest", discovery,
                 "AgentDiscoveryRpcRequest", discovery,
                 "AgentPublishRpcRequest", discovery,

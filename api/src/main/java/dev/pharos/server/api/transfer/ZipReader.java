@@ -28,7 +28,7 @@ import java.util.zip.ZipEntry;
  * ZipInputStream} does not report which names have an unknown encoding, does not detect a truncated
  * zip, and knows a file's size only after unpacking it.
  */
-final class ZipReader {
+public final class ZipReader {
     private static final int END = 0x06054b50;
     private static final int END_LENGTH = 22;
     private static final int COUNT_IN_ZIP64 = 0xFFFF;
@@ -46,7 +46,7 @@ final class ZipReader {
     private final List<Integer> headers = new ArrayList<>();
 
     /** A file in the zip. Any backslashes in its name have been replaced by slashes. */
-    record PackedFile(String name, int header) {}
+    public record PackedFile(String name, int header) {}
 
     /**
      * Reads the central directory of the zip.
@@ -54,7 +54,7 @@ final class ZipReader {
      * <p>Fails with {@code Invalid} if the directory is damaged, and with {@code TooLarge} if the
      * zip exceeds the limit on the number of files or on the unpacked size.
      */
-    ZipReader(byte[] bytes, int filesMax, int unpackedMaxBytes) {
+    public ZipReader(byte[] bytes, int filesMax, int unpackedMaxBytes) {
         zip = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         long unpacked = 0;
         try {
@@ -94,7 +94,7 @@ final class ZipReader {
     }
 
     /** Returns the files, without folders. */
-    List<PackedFile> files() {
+    public List<PackedFile> files() {
         Charset codePage = codePage();
         List<PackedFile> files = new ArrayList<>();
         for (int header : headers) {
@@ -114,7 +114,7 @@ final class ZipReader {
      * Returns the content of a file. Throws a {@link PhrasedException} with a message for users if
      * the file cannot be unpacked.
      */
-    byte[] unpack(PackedFile file, long maxBytes) throws PhrasedException {
+    public byte[] unpack(PackedFile file, long maxBytes) throws PhrasedException {
         int header = file.header();
         int method = u16(header + 10);
         if ((u16(header + 8) & ENCRYPTED_FLAG) != 0) {

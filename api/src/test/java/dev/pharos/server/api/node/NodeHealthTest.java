@@ -66,7 +66,7 @@ final class NodeHealthTest {
                         () -> "a:1");
 
         assertThat(new String(health.durable(true), UTF_8))
-                .contains("\"causeZh\":\"没有领导者：正在选举；请稍候\"");
+                .contains("\"causeZh\":\"没有 Leader：正在选举；请稍候\"");
         assertThat(new String(health.all(false), UTF_8)).doesNotContain("causeZh");
     }
 }

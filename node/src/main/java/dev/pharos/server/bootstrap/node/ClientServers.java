@@ -79,6 +79,7 @@ record ClientServers(NodeCore node, EventLoops loops) {
                         locks,
                         services.mcpServers(),
                         services.agents(),
+                        services.assets(),
                         statistics,
                         new RpcAuthenticator(
                                 accounts.verifier(),

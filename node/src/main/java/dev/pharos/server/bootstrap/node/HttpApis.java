@@ -1,6 +1,9 @@
 package dev.pharos.server.bootstrap.node;
 
 import dev.pharos.server.api.agent.AgentEndpoints;
+import dev.pharos.server.api.asset.PromptEndpoints;
+import dev.pharos.server.api.asset.SkillEndpoints;
+import dev.pharos.server.api.asset.SkillIndexEndpoints;
 import dev.pharos.server.api.auth.AccountEndpoints;
 import dev.pharos.server.api.auth.AuditEndpoints;
 import dev.pharos.server.api.auth.HttpAuthenticator;
@@ -29,6 +32,7 @@ import dev.pharos.server.api.http.Router;
 import dev.pharos.server.api.json.NacosVersion;
 import dev.pharos.server.api.json.config.NamespaceJson;
 import dev.pharos.server.api.link.LinkEndpoints;
+import dev.pharos.server.api.mcp.McpClientEndpoints;
 import dev.pharos.server.api.mcp.McpEndpoints;
 import dev.pharos.server.api.naming.CatalogEndpoints;
 import dev.pharos.server.api.naming.ClientEndpoints;
@@ -66,6 +70,7 @@ import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.bootstrap.settings.AuthSettings;
 import dev.pharos.server.logging.LogLevels;
 import dev.pharos.server.service.account.AccountService;
+import dev.pharos.server.service.asset.AssetService;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.namespace.NamespaceService;
 import dev.pharos.server.service.config.transfer.ConfigImportService;
@@ -160,8 +165,19 @@ public final class HttpApis {
         ofClients.addAll(configs(clients, bodies, transfers));
         ofClients.addAll(
                 services.reviews().operations(services.configs(), clients, transfers, bodies));
-        ofClients.addAll(Operation.of("MCP servers", new McpEndpoints(services.mcpServers())));
+        ofClients.addAll(
+                Operation.of(
+                        "MCP servers",
+                        new McpEndpoints(services.mcpServers()),
+                        new McpClientEndpoints(services.mcpServers())));
         ofClients.addAll(Operation.of("Agents", new AgentEndpoints(services.agents())));
+        AssetService assets = services.assets();
+        ofClients.addAll(
+                Operation.of(
+                        "Skills",
+                        new SkillEndpoints(assets),
+                        new SkillIndexEndpoints(assets, settings.of(SettingKeys.SKILL_INDEX))));
+        ofClients.addAll(Operation.of("Prompts", new PromptEndpoints(assets)));
         common.addAll(ofClients);
         common.addAll(accounts(accounts));
         common.addAll(features);

@@ -6,12 +6,14 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.server.api.json.ai.AgentDocuments;
+import dev.pharos.server.api.json.ai.AssetDocuments;
 import dev.pharos.server.api.json.ai.McpDocuments;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.agent.AgentService;
+import dev.pharos.server.service.asset.AssetService;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.OversizeConfigs;
 import dev.pharos.server.service.config.edit.ConfigEditor;
@@ -130,6 +132,10 @@ public record NodeServices(
                 versions,
                 new VersionEndpoints(instances, catalog),
                 new McpDocuments());
+    }
+
+    public AssetService assets() {
+        return new AssetService(versions, new AssetDocuments());
     }
 
     public AgentService agents() {

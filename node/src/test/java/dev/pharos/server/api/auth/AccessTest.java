@@ -8,6 +8,7 @@ import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +29,8 @@ final class AccessTest {
                     + "%22%2C%22ip%22%3A%2210.0.0.1%22%2C%22port%22%3A80%7D&policy=SKIP"
                     + "&connectionId=c&count=1&clientId=c&targetNamespaceId=dev&srcUser=u"
                     + "&mcpName=m&address=10.0.0.1&text=t&revision=1&percent=1"
+                    + "&name=n&skillName=s&promptKey=p&template=t&label=l"
+                    + "&labels=%7B%7D&scope=PUBLIC"
                     + "&agentName=a&agentCard=%7B%22name%22:%22a%22,%22version%22:1,%22url%22:1,"
                     + "%22preferredTransport%22:1,%22protocolVersion%22:1%7D"
                     + "&serverSpecification=%7B%22name%22%3A%22m%22%2C%22version%22%3A1%7D";
@@ -57,6 +60,7 @@ final class AccessTest {
                     "DELETE /v3/admin/cs/config/batch",
                     "GET /v3/admin/cs/capacity",
                     "GET /v3/client/ai/capabilities",
+                    "PUT /v3/client/ai/mcp/endpoints/heartbeat",
                     "GET /v3/console/core/namespace/list",
                     "GET /v3/console/core/namespace",
                     "GET /v3/console/core/namespace/exist",
@@ -119,7 +123,7 @@ final class AccessTest {
         List<String> open = new ArrayList<>();
         List<String> messages = new ArrayList<>();
         for (Operation operation : guarded()) {
-            int status = call(operation, "accessToken", user);
+            int status = call(operation, "accessToken", user, "X-Nacos-Client-Id", "c");
             if (status != 403) {
                 open.add(operation.method() + " " + operation.path());
             }
@@ -132,6 +136,11 @@ final class AccessTest {
         List<String> expected = new ArrayList<>(FOR_EVERY_USER);
         for (String api : List.of(" /v3/admin/ops", " /v3/console/ops")) {
             OPS_FOR_EVERY_USER.forEach(call -> expected.add(call.replace(" ", api)));
+        }
+        for (String api : List.of(" /v3/admin/ai", " /v3/console/ai")) {
+            // The upload has no file here, and the other two calls are not supported.
+            Stream.of("POST /skills/upload", "POST /skills/draft", "PUT /skills/draft")
+                    .forEach(call -> expected.add(call.replace(" ", api)));
         }
         assertThat(open)
                 .as(() -> String.join("\n", messages))
@@ -178,6 +187,7 @@ final class AccessTest {
 
     private static String path(Operation operation) {
         String path = operation.path().replace("*", "G%40%40s");
-        return path + "?" + PARAMETERS;
+        boolean needsVersion = path.matches(".*/ai/.*/(publish|label)");
+        return path + "?" + PARAMETERS + (needsVersion ? "&version=1" : "");
     }
 }

@@ -93,7 +93,7 @@ final class OpenNodeTest {
     @Test
     void announcesWhatItLacks() throws Exception {
         assertThat(node.ask("GET", "/v3/client/ai/capabilities", "").body())
-                .contains("\"schemaVersion\":1", "\"radV1\":false", "\"prompt\":false");
+                .contains("\"schemaVersion\":1", "\"radV1\":false", "\"prompt\":true");
     }
 
     @Test

@@ -55,6 +55,43 @@ final class McpEndpointsTest {
     }
 
     @Test
+    void keepsTheEndpointsOfAnHttpClientByItsId() {
+        String api = "/v3/client/ai/mcp";
+        String endpoint = api + "/endpoints?mcpName=weather&address=127.0.0.1&port=7001";
+        String beat = api + "/endpoints/heartbeat";
+        String id = "X-Nacos-Client-Id";
+        assertThat(node.answer("GET", api + "?mcpName=weather", ""))
+                .startsWith("404 ")
+                .contains("20004");
+        created(node.answer("POST", api, server("mcp-sse", "1")));
+
+        assertThat(node.answer("POST", endpoint, "", id, "a"))
+                .contains("\"heartbeatIntervalMillis\":5000");
+        assertThat(node.answer("PUT", beat, "", id, "a")).startsWith("200 ");
+        assertThat(node.answer("PUT", beat, "", id, "b")).startsWith("404 ").contains("50404");
+        node.answer("DELETE", endpoint, "", id, "b");
+        assertThat(node.answer("GET", api + "?mcpName=weather", "")).contains("7001");
+        node.answer("DELETE", endpoint, "", id, "a");
+        assertThat(node.answer("GET", api + "?mcpName=weather", "")).doesNotContain("7001");
+    }
+
+    @Test
+    void refusesANameThatItsEndpointServiceCannotHave() {
+        String fixed =
+                URLEncoder.encode(
+                        json("{'type':'DIRECT','data':{'address':'127.0.0.1','port':'1'}}"), UTF_8);
+        String form =
+                server("mcp-sse", "1").replace("weather", "my+weather")
+                        + "&endpointSpecification="
+                        + fixed;
+
+        assertThat(node.answer("POST", API, form))
+                .startsWith("400 ")
+                .contains("without white space");
+        assertThat(node.answer("GET", "/v3/auth/audit", "")).doesNotContain("weather");
+    }
+
+    @Test
     void showsServersOfAFormerNacos() {
         node.publish(
                 "mcp-server-versions",

@@ -68,7 +68,7 @@ final class UnsupportedTableTest {
                         UnsupportedPaths.ALL.stream()
                                 .flatMap(one -> one.prefixes().stream())
                                 .toList());
-        assertThat(node.status("GET", "/nacos/v3/client/ai/promptly")).startsWith("404 ");
+        assertThat(node.status("GET", "/nacos/v3/client/ai/agentsmith")).startsWith("404 ");
     }
 
     @Test
@@ -112,10 +112,9 @@ final class UnsupportedTableTest {
     }
 
     @Test
-    void capabilitiesOfferNothingOverHttp() {
+    void capabilitiesOfferNoUnsupportedFeature() {
         assertThat(node.http("GET", "/nacos/v3/client/ai/capabilities"))
-                .contains("radV1", "mcp", "skill", "prompt", "agentSpec")
-                .doesNotContain("true");
+                .contains("\"radV1\":false", "\"agentSpec\":false", "\"mcp\":true");
     }
 
     /** Client 3.3 sends the md5 of its copy, and accepts the whole content in place of a 304. */

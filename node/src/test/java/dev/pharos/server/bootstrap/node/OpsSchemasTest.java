@@ -140,6 +140,7 @@ final class OpsSchemasTest {
             useServices();
             useWebhooks();
             useLinks();
+            useSkillsAndPrompts();
             readOverviews();
             useEncryption();
             provokeErrors();
@@ -224,6 +225,36 @@ final class OpsSchemasTest {
         for (String event : events.body().replace("data: ", "").strip().split("\n\n", -1)) {
             JsonObject schema = at(content, "text/event-stream", "schema");
             problems.addAll(checker.problems("ImportEvent", Json.parse(event), schema));
+        }
+    }
+
+    /** These paths are not below {@code /ops}, but the console uses their schemas too. */
+    private void useSkillsAndPrompts() throws Exception {
+        String api = "/v3/console/ai";
+        String main = "---\nname: a\ndescription: d\n---\n";
+        ByteArrayOutputStream skill = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(skill)) {
+            for (String name : List.of("SKILL.md", "other.md")) {
+                zip.putNextEntry(new ZipEntry(name));
+                zip.write(main.getBytes(UTF_8));
+            }
+        }
+        node.upload(admin, api + "/skills/upload", skill.toByteArray());
+        prepare(api + "/prompt", "promptKey=a&template=t&variables=[{\"name\":\"v\"}]");
+        for (String end :
+                List.of(
+                        "/skills",
+                        "/skills/list",
+                        "/skills/version",
+                        "/prompt/list",
+                        "/prompt/governance",
+                        "/prompt/versions",
+                        "/prompt/version")) {
+            String query = "?skillName=a&promptKey=a&version=0.0.1&accessToken=" + admin;
+            compare(
+                    end,
+                    node.ask("GET", api + end + query, "").body(),
+                    at(document, "paths", api + end, "get", "responses", "200"));
         }
     }
 

@@ -103,7 +103,6 @@ final class TakeoverCheckTest {
                 "FUNCTION_MODE=ai",
                 "FUNCTION_MODE=microservice",
                 "NACOS_AI_REGISTRY_ENABLED=true",
-                "NACOS_AI_SKILL_REGISTRY_ENABLED=true",
                 "NACOS_AI_ARD_ENABLED=true",
                 "NACOS_EXT_PLUGIN_DIRS=/plugins"
             })

@@ -8,6 +8,7 @@ import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.SubjectMachine;
@@ -177,7 +178,15 @@ public record AuditService(
                                     ? new Phrase("remove config={key} gray={gray}")
                                     : new Phrase("remove config={key}");
                 };
-        return template.with("key", row.key())
-                .with("gray", row.gray().map(GrayRelease.Rule::name).orElse(""));
+        Phrase change =
+                template.with("key", row.key())
+                        .with("gray", row.gray().map(GrayRelease.Rule::name).orElse(""));
+        return InternalConfig.of(row.key(), row.metadata())
+                .map(
+                        owner ->
+                                new Phrase("{owner}: {change}")
+                                        .with("owner", owner.phrase())
+                                        .with("change", change))
+                .orElse(change);
     }
 }

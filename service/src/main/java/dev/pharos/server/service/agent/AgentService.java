@@ -8,6 +8,7 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.agent.AgentCard.Registration;
 import dev.pharos.server.service.config.edit.ConfigEdit;
+import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.service.versioned.VersionEndpoints;
 import dev.pharos.server.service.versioned.VersionEndpoints.Connection;
 import dev.pharos.server.service.versioned.VersionStore;
@@ -32,8 +33,8 @@ import java.util.function.Predicate;
  * stage. The class is thread-safe and never blocks.
  */
 public record AgentService(VersionStore store, VersionEndpoints endpoints, AgentFormat format) {
-    private static final List<String> INDEX_TAGS = List.of("nacos.internal.config=agent");
-    private static final List<String> CARD_TAGS = List.of("nacos.internal.config=agent-version");
+    private static final List<String> INDEX_TAGS = List.of(InternalConfig.AGENT_TAG);
+    private static final List<String> CARD_TAGS = List.of(InternalConfig.AGENT_CARD_TAG);
 
     /**
      * A version of an agent, as it is returned to clients.

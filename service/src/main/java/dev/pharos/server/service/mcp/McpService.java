@@ -11,7 +11,7 @@ import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
 import dev.pharos.server.service.mcp.McpStore.VersionKey;
 import dev.pharos.server.service.mcp.McpVersionWriter.Change;
 import dev.pharos.server.service.versioned.VersionEndpoints;
-import dev.pharos.server.service.versioned.VersionEndpoints.Connection;
+import dev.pharos.server.service.versioned.VersionEndpoints.Client;
 import dev.pharos.server.service.versioned.VersionStore;
 import dev.pharos.server.spi.Caller;
 import java.util.List;
@@ -210,11 +210,11 @@ public final class McpService {
      * server, which clients start themselves and which has no endpoints.
      */
     public CompletionStage<Void> register(
-            Connection connection,
+            Client client,
             Reference reference,
             Optional<String> version,
             Instance.Address address) {
-        McpSpecification offered = detail(connection.caller(), reference, version).specification();
+        McpSpecification offered = detail(client.caller(), reference, version).specification();
         if (offered.endpoints().isEmpty()) {
             throw FaultException.notFound(
                     new Phrase("service for the endpoints of the MCP server version"),
@@ -222,7 +222,7 @@ public final class McpService {
         }
         ServiceName service = offered.endpoints().get().service();
         return endpoints.register(
-                connection, service, List.of(Instance.at(service, address.ip(), address.port())));
+                client, service, List.of(Instance.at(service, address.ip(), address.port())));
     }
 
     /**
@@ -230,8 +230,8 @@ public final class McpService {
      * registered.
      */
     public CompletionStage<Void> deregister(
-            Connection connection, Reference reference, Instance.Address address) {
-        Caller caller = connection.caller();
+            Client client, Reference reference, Instance.Address address) {
+        Caller caller = client.caller();
         CompletionStage<Void> done = CompletableFuture.completedStage(null);
         Optional<McpServer> server = find(caller, reference);
         for (VersionKey key : server.map(one -> keys(reference, one)).orElse(List.of())) {
@@ -240,10 +240,15 @@ public final class McpService {
             if (at.isPresent()) {
                 done =
                         done.thenCompose(
-                                _ -> endpoints.deregister(connection, at.get().service(), address));
+                                _ -> endpoints.deregister(client, at.get().service(), address));
             }
         }
         return done;
+    }
+
+    /** Renews the endpoints of an HTTP client. Returns false if the client has none. Blocks. */
+    public boolean renew(VersionEndpoints.HttpClient client) {
+        return endpoints.renew(client);
     }
 
     private static List<VersionKey> keys(Reference reference, McpServer server) {

@@ -1,5 +1,7 @@
 package dev.pharos.server.service.mcp;
 
+import static dev.pharos.server.service.layout.InternalConfig.MCP_TAG;
+
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.config.edit.ConfigEdit;
@@ -25,9 +27,6 @@ record McpStore(VersionStore store, McpFormat format) {
     private static final String TOOLS = "mcp-tools";
 
     private static final String RESOURCES = "mcp-resources";
-
-    /** The tag by which Nacos 3 finds MCP servers (see McpConfigUtils in Nacos 3.0.3). */
-    private static final String MCP_TAG = "nacos.internal.config=mcp";
 
     /** Identifies one version of a server. */
     record VersionKey(Namespace namespace, String id, String number) {

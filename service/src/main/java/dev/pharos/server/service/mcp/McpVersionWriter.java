@@ -1,6 +1,7 @@
 package dev.pharos.server.service.mcp;
 
 import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
@@ -69,9 +70,8 @@ record McpVersionWriter(
         McpSpecification complete =
                 complete(change, store.specification(before).filter(_ -> change.isListed()));
         if (change.sent().address().isPresent()) {
-            // Checks the permission for the endpoints first, so that a refusal changes nothing.
-            complete.endpoints()
-                    .ifPresent(at -> access.requireWrite(change.caller(), at.service()));
+            // Checks the endpoints first, so that a refusal changes nothing.
+            complete.endpoints().ifPresent(at -> requireEndpoints(change, at.service()));
         }
         if (!change.isListed() && before.config().filter(this::isRecent).isPresent()) {
             throw busy(change);
@@ -92,6 +92,18 @@ record McpVersionWriter(
                 undo(change);
             }
             throw e;
+        }
+    }
+
+    private void requireEndpoints(Change change, ServiceName service) {
+        access.requireWrite(change.caller(), service);
+        if (!service.name().chars().allMatch(AllowedCharacters.NARROW::allows)) {
+            throw FaultException.invalid(
+                    "name",
+                    change.sent().specification().title(),
+                    new Phrase(
+                            "a name and a version without white space and Chinese characters,"
+                                    + " because they name the service of the server's endpoints"));
         }
     }
 

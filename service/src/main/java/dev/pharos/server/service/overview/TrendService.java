@@ -5,6 +5,7 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Resource;
 import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.cluster.ClusterView;
@@ -61,6 +62,7 @@ public record TrendService(
      * A change of a configuration.
      *
      * @param id the number of the history row
+     * @param stores the MCP server, agent, skill or prompt that the configuration stores
      */
     public record RecentChange(
             String id,
@@ -68,7 +70,8 @@ public record TrendService(
             HistoryRow.Operation operation,
             boolean isGray,
             String user,
-            long at) {
+            long at,
+            Optional<InternalConfig> stores) {
         static RecentChange of(HistoryRow row) {
             return new RecentChange(
                     String.valueOf(row.number()),
@@ -76,7 +79,15 @@ public record TrendService(
                     row.operation(),
                     row.gray().isPresent(),
                     row.changed().author().user(),
-                    row.changed().atMillis());
+                    row.changed().atMillis(),
+                    InternalConfig.of(row.key(), row.metadata()));
+        }
+
+        /** Returns whether both changes concern the same MCP server, agent, skill or prompt. */
+        boolean hasOwnerOf(RecentChange other) {
+            return stores.isPresent()
+                    && stores.equals(other.stores)
+                    && key.namespace().equals(other.key.namespace());
         }
     }
 
@@ -142,7 +153,7 @@ public record TrendService(
     }
 
     public RecentChanges changes(Caller caller) {
-        TreeMap<Long, HistoryRow> latest = new TreeMap<>();
+        TreeMap<Long, RecentChange> latest = new TreeMap<>();
         configs.historyRows().forEach(row -> keepIfRecent(latest, caller, row));
 
         here.record(); // counts the instances now
@@ -151,15 +162,20 @@ public record TrendService(
                         .filter(loss -> access.mayRead(caller).test(Resource.of(loss.service())))
                         .toList();
         return new RecentChanges(
-                latest.descendingMap().values().stream().map(RecentChange::of).toList(),
+                List.copyOf(latest.descendingMap().values()),
                 lost.size(),
                 lost.stream().limit(LISTED_MAX).toList());
     }
 
-    private void keepIfRecent(TreeMap<Long, HistoryRow> latest, Caller caller, HistoryRow row) {
+    /** Keeps only the newest row of an owner, because one upload writes many configurations. */
+    private void keepIfRecent(TreeMap<Long, RecentChange> latest, Caller caller, HistoryRow row) {
         boolean isNewer = latest.size() < LISTED_MAX || row.number() > latest.firstKey();
         if (isNewer && mayRead(caller, row)) {
-            latest.put(row.number(), row);
+            RecentChange change = RecentChange.of(row);
+            latest.headMap(row.number()).values().removeIf(change::hasOwnerOf);
+            if (latest.values().stream().noneMatch(change::hasOwnerOf)) {
+                latest.put(row.number(), change);
+            }
             if (latest.size() > LISTED_MAX) {
                 latest.pollFirstEntry();
             }

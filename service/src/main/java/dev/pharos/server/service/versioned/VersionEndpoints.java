@@ -2,17 +2,22 @@ package dev.pharos.server.service.versioned;
 
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.core.naming.InstanceCluster.HealthChecker;
 import dev.pharos.core.naming.ServiceDefinition;
+import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.service.naming.HeartbeatRequest;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.client.EncodedValue;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,7 +26,7 @@ import java.util.concurrent.CompletionStage;
  * Stores the addresses of an MCP server or agent version as the instances of a service.
  *
  * <p>Errors are reported as a {@code FaultException}. The class is thread-safe. Only {@link
- * #replace} and {@link #remove} block.
+ * #replace}, {@link #renew} and {@link #remove} block.
  */
 public record VersionEndpoints(InstanceService instances, ServiceCatalogService catalog) {
     public static final String MCP_GROUP = "mcp-endpoints";
@@ -39,8 +44,26 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
                     true,
                     new TreeMap<>());
 
-    /** The connection of a client that serves one version of an MCP server or an agent. */
-    public record Connection(Caller caller, ClientId id) {}
+    /**
+     * The metadata key for the id of an {@link HttpClient}. The id is stored with the instance,
+     * because a heartbeat names only the client, and may reach any node.
+     */
+    private static final String CLIENT_KEY = "pharos.client-id";
+
+    /** A client that serves a version of an MCP server or an agent. */
+    public sealed interface Client {
+        Caller caller();
+    }
+
+    /** A gRPC client. Its endpoints stay registered while it is connected. */
+    public record Connection(Caller caller, ClientId id) implements Client {}
+
+    /** An HTTP client. Its endpoints stay registered while it sends heartbeats. */
+    public record HttpClient(Caller caller, String id) implements Client {
+        private boolean owns(Instance instance) {
+            return id.equals(instance.metadata().get(CLIENT_KEY));
+        }
+    }
 
     /**
      * Returns whether the instances of a service are the endpoints of an MCP server or an agent.
@@ -81,31 +104,65 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
         deregister(caller, service, former);
     }
 
-    /**
-     * Registers the addresses of a client, replacing its earlier addresses. They stay registered
-     * while the client is connected.
-     */
+    /** Registers the addresses of a client. A gRPC client's earlier addresses are replaced. */
     public CompletionStage<Void> register(
-            Connection connection, ServiceName service, List<Instance> offered) {
-        return instances.register(connection.caller(), service, connection.id(), offered);
+            Client client, ServiceName service, List<Instance> offered) {
+        return switch (client) {
+            case Connection(Caller caller, ClientId id) ->
+                    instances.register(caller, service, id, offered);
+            case HttpClient(Caller caller, String id) when service.group().equals(MCP_GROUP) ->
+                    instances.register(
+                            caller,
+                            service,
+                            offered.getFirst().withMetadata(Map.of(CLIENT_KEY, id)));
+            case HttpClient _ ->
+                    throw FaultException.invalid(
+                            new Phrase("service of the endpoints"),
+                            service.grouped(),
+                            new Phrase(
+                                            "a service in the group {group}; for"
+                                                    + " another service, use gRPC")
+                                    .with("group", MCP_GROUP));
+        };
+    }
+
+    /** Renews the endpoints of an HTTP client. Returns false if the client has none. */
+    public boolean renew(HttpClient client) {
+        boolean isKnown = false;
+        for (EncodedValue<ServiceView> view : catalog.services(client.caller())) {
+            ServiceName service = view.value().name();
+            if (service.group().equals(MCP_GROUP)) {
+                for (Instance one :
+                        view.value().instances().stream().filter(client::owns).toList()) {
+                    var beat = new HeartbeatRequest(one.address(), Optional.empty());
+                    isKnown |=
+                            StageFailures.await(instances.heartbeat(client.caller(), service, beat))
+                                    .known();
+                }
+            }
+        }
+        return isKnown;
     }
 
     /** Ends the registration of a client. Does nothing if the address is not registered. */
     public CompletionStage<Void> deregister(
-            Connection connection, ServiceName service, Instance.Address address) {
-        boolean isRegistered =
+            Client client, ServiceName service, Instance.Address address) {
+        Optional<Instance> registered =
                 instances
                         .localView(service)
                         .value()
                         .instances()
-                        .findEphemeral(address.ip(), address.port())
-                        .isPresent();
-        // A deregistration removes all instances that the client has in the service. Skip it for an
-        // unknown address, so that the client keeps its other addresses.
-        return isRegistered
-                ? instances.deregister(
-                        connection.caller(), service, connection.id(), List.of(address))
-                : CompletableFuture.completedStage(null);
+                        .findEphemeral(address.ip(), address.port());
+        return switch (client) {
+            // This removes all instances that the connection has in the service. So it is skipped
+            // for an unknown address, and the client keeps its other addresses.
+            case Connection(Caller caller, ClientId id) when registered.isPresent() ->
+                    instances.deregister(caller, service, id, List.of(address));
+            case HttpClient http when registered.filter(http::owns).isPresent() ->
+                    instances.deregister(
+                            http.caller(), service, address.ip(), address.port(), true);
+            case Connection _, HttpClient _ -> CompletableFuture.completedStage(null);
+        };
     }
 
     /** Removes the endpoint service of a version, unless clients still have instances in it. */

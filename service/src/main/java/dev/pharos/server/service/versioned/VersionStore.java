@@ -24,9 +24,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Stores MCP servers and agents as configurations, in the same layout as Nacos 3. One
- * configuration, the index, lists the versions of a server or agent. Each version has its own JSON
- * documents.
+ * Stores MCP servers, agents, skills and prompts as configurations, in the same layout as Nacos 3.
+ * One configuration, the index, lists the versions. Each version has its own documents.
  *
  * <p>The order of edits matters, because they are not always written atomically (see {@link
  * ConfigEditor}). To add a version, write its documents first and then the index. To remove a
@@ -65,15 +64,25 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs) {
          * name, unless it is too long for the database.
          */
         public ConfigEdit.Replace put(String json, String owner, List<String> tags) {
+            return put(json, "json", owner, tags);
+        }
+
+        /** Works like {@link #put(String, String, List)}, for a content of any type. */
+        public ConfigEdit.Replace put(String text, String type, String owner, List<String> tags) {
             Optional<String> app = Optional.of(owner).filter(name -> name.length() <= COLUMN_MAX);
             Optional<String> none = Optional.empty();
             var metadata = new ConfigMetadata(app, Optional.of(tags), none, none, none, none);
-            ConfigContent content = ConfigContent.of(json, "json", "");
+            ConfigContent content = ConfigContent.of(text, type, "");
             return new ConfigEdit.Replace(key, content, metadata, unchanged());
         }
 
         public ConfigEdit remove() {
             return new ConfigEdit.Remove(key, unchanged());
+        }
+
+        /** Returns the edit that only checks that the document has not changed. */
+        public ConfigEdit keep() {
+            return new ConfigEdit.Keep(key, unchanged());
         }
 
         private Optional<ConfigCommand.Expected> unchanged() {

@@ -191,6 +191,13 @@ final class OddRowSearch {
                 new Phrase(
                         "these rows are kept but not served, because Pharos does not read this"
                                 + " table");
+        Phrase partly =
+                new Phrase(
+                        "Pharos serves the online versions of skills and the latest"
+                                + " version of prompts."
+                                + " Other versions are offline, all skills are private,"
+                                + " and tags and the"
+                                + " labels of prompts stay behind");
         if (session.dialect() == Dialect.POSTGRESQL
                 && !session.hasRows(
                         "SELECT 1 WHERE has_table_privilege('ai_resource', 'SELECT')")) {
@@ -205,7 +212,10 @@ final class OddRowSearch {
                         + " type ORDER BY type",
                 row -> {
                     Phrase kind = new Phrase("{type} in ai_resource").with("type", row.text(1));
-                    found.add(new OddRows(kind, row.number(2), row.text(3), effect));
+                    boolean isServed = List.of("skill", "prompt").contains(row.text(1));
+                    found.add(
+                            new OddRows(
+                                    kind, row.number(2), row.text(3), isServed ? partly : effect));
                 });
     }
 

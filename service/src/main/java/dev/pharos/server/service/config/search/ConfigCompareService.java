@@ -9,6 +9,7 @@ import dev.pharos.core.model.Resource;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.namespace.NamespaceService;
+import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.List;
@@ -59,6 +60,7 @@ public record ConfigCompareService(
                 .filter(key -> groups.test(key.group()) && dataIds.test(key.dataId()))
                 .sorted()
                 .distinct()
+                .filter(key -> !isInternal(key) && !isInternal(in(target, key)))
                 .filter(key -> isReadable(caller, key) && isReadable(caller, in(target, key)))
                 .map(
                         key ->
@@ -72,6 +74,11 @@ public record ConfigCompareService(
 
     private static ConfigKey in(Namespace namespace, ConfigKey key) {
         return new ConfigKey(namespace, key.group(), key.dataId());
+    }
+
+    /** A copy of a single internal configuration would damage the MCP server or the skill. */
+    private boolean isInternal(ConfigKey key) {
+        return stateMachine.formal(key).filter(InternalConfig::is).isPresent();
     }
 
     private boolean isReadable(Caller caller, ConfigKey key) {

@@ -1,0 +1,104 @@
+package dev.pharos.server.api.asset;
+
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.service.asset.SkillFiles;
+import dev.pharos.server.service.asset.VersionNumbers;
+import dev.pharos.server.text.TextEncoding;
+import java.io.StringReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+
+/**
+ * The front matter of a SKILL.md: the YAML between two lines of three hyphens at its start.
+ *
+ * @param version empty if the front matter has no version of a form that Pharos can store
+ */
+record SkillHeader(String name, String description, Optional<String> version) {
+    private static final int LENGTH_MAX = 64 << 10;
+    private static final Pattern FRONT =
+            Pattern.compile("(?s)\\s*+---[ \\t]*+(\\R.*?)\\R---[ \\t]*+(\\R|$)");
+
+    /** Throws an {@code Invalid} fault if the front matter lacks a name or a description. */
+    static SkillHeader of(byte[] file) {
+        String text =
+                TextEncoding.withoutMark(
+                        TextEncoding.utf8(file)
+                                .orElseThrow(() -> invalid(new Phrase("text in UTF-8"))));
+        Matcher front = FRONT.matcher(text).region(0, Math.min(text.length(), LENGTH_MAX));
+        if (!front.lookingAt()) {
+            throw invalid(
+                    new Phrase(
+                            "YAML front matter at the start, between two lines of three hyphens"));
+        }
+        try {
+            // Composing expands no aliases, and keeps each value as text.
+            Optional<Node> root =
+                    Optional.ofNullable(new Yaml().compose(new StringReader(front.group(1))));
+            Optional<String> version =
+                    text(root, "version").or(() -> text(field(root, "metadata"), "version"));
+            return new SkillHeader(
+                    required(root, "name"),
+                    required(root, "description"),
+                    version.filter(VersionNumbers::isValid));
+        } catch (MarkedYAMLException e) {
+            Phrase place =
+                    new Phrase(" in line {line}").with("line", e.getProblemMark().getLine() + 1);
+            throw invalid(
+                    new Phrase("valid YAML; {reason}{place}")
+                            .with("reason", e.getProblem())
+                            .with("place", place));
+        } catch (YAMLException e) {
+            throw invalid(new Phrase("valid YAML; {reason}").with("reason", Phrase.messageOf(e)));
+        }
+    }
+
+    /** Returns the description of a stored skill. Nacos accepts front matter that is not YAML. */
+    static String descriptionOf(SkillFiles skill) {
+        try {
+            return of(skill.main()).description();
+        } catch (FaultException _) {
+            return "";
+        }
+    }
+
+    private static String required(Optional<Node> root, String key) {
+        return text(root, key)
+                .orElseThrow(
+                        () ->
+                                invalid(
+                                        new Phrase("the field {name} in the front matter")
+                                                .with("name", key)));
+    }
+
+    private static Optional<String> text(Optional<Node> map, String key) {
+        return field(map, key)
+                .map(node -> node instanceof ScalarNode scalar ? scalar.getValue().strip() : "")
+                .filter(value -> !value.isEmpty());
+    }
+
+    private static Optional<Node> field(Optional<Node> node, String key) {
+        List<NodeTuple> fields =
+                node.orElse(null) instanceof MappingNode map ? map.getValue() : List.of();
+        return fields.stream()
+                .filter(
+                        one ->
+                                one.getKeyNode() instanceof ScalarNode name
+                                        && name.getValue().equals(key))
+                .map(NodeTuple::getValueNode)
+                .findFirst();
+    }
+
+    private static FaultException invalid(Phrase expected) {
+        return FaultException.invalid(SkillFiles.MAIN, new Phrase("unreadable"), expected);
+    }
+}

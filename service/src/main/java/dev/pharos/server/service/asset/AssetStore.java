@@ -1,0 +1,266 @@
+package dev.pharos.server.service.asset;
+
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.service.asset.Asset.Status;
+import dev.pharos.server.service.asset.Asset.Version;
+import dev.pharos.server.service.config.edit.ConfigEdit;
+import dev.pharos.server.service.layout.AssetName;
+import dev.pharos.server.service.layout.AssetName.Kind;
+import dev.pharos.server.service.versioned.VersionStore;
+import dev.pharos.server.service.versioned.VersionStore.Document;
+import dev.pharos.server.spi.Caller;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Stores skills and prompts as configurations. See docs/decisions/0037.
+ *
+ * <p>Nacos' configurations say what clients get. One more configuration, the state, holds
+ * everything else. Where both differ, Nacos' configurations win, because Nacos or a link may have
+ * changed them.
+ *
+ * <p>Errors are reported as in {@link VersionStore}. The class is thread-safe, and may block.
+ */
+record AssetStore(VersionStore store, AssetFormat format) {
+    /**
+     * The index of a skill, in Nacos' format.
+     *
+     * @param versions the paths of the files of each online version
+     */
+    record Index(Map<String, String> labels, Map<String, List<String>> versions) {
+        Index {
+            labels = new TreeMap<>(Map.copyOf(labels));
+            versions = new TreeMap<>(Map.copyOf(versions));
+        }
+    }
+
+    /** An asset with the documents that it was read from, for a compare-and-set. */
+    record Loaded(AssetName name, Asset asset, Document state, Document published) {}
+
+    /** Returns the readable configurations of each skill and prompt in a namespace. */
+    Map<AssetName, List<Configuration>> scan(Caller caller, Namespace namespace) {
+        Map<AssetName, List<Configuration>> found = new HashMap<>();
+        for (Configuration config : store.configs().all(caller, namespace)) {
+            AssetName.owning(config.key(), config.metadata())
+                    .ifPresent(
+                            name ->
+                                    found.computeIfAbsent(name, _ -> new ArrayList<>())
+                                            .add(config));
+        }
+        return found;
+    }
+
+    /**
+     * Reads an asset. A missing asset has no versions.
+     *
+     * @param owned the configurations of the asset. Files that belong to no known version count as
+     *     an offline version, because only Nacos' tables say whether they are a draft.
+     */
+    Loaded load(Caller caller, AssetName name, List<Configuration> owned) {
+        Document state = store.read(caller, name.state());
+        Document published = store.read(caller, name.published());
+        Asset stored = parse(state, Asset.class).orElse(Asset.NEW);
+        Map<String, Version> versions = versionsOf(owned);
+        stored.versions().forEach(one -> versions.put(one.version(), one));
+
+        Optional<Index> index =
+                name.kind() == Kind.SKILL
+                        ? parse(published, Index.class)
+                        : parse(published, Prompt.class).map(latest -> indexWith(stored, latest));
+        Map<String, String> labels = index.map(Index::labels).orElse(stored.labels());
+        if (index.isPresent()) {
+            versions.replaceAll(
+                    (_, one) ->
+                            one.status() == Status.ONLINE
+                                    ? one.with(Status.OFFLINE, one.files())
+                                    : one);
+            index.get()
+                    .versions()
+                    .forEach(
+                            (number, files) ->
+                                    versions.put(
+                                            number,
+                                            versions.getOrDefault(
+                                                            number,
+                                                            new Version(
+                                                                    number,
+                                                                    Status.ONLINE,
+                                                                    "",
+                                                                    "",
+                                                                    0,
+                                                                    files))
+                                                    .with(Status.ONLINE, files)));
+        }
+        boolean isEnabled =
+                index.isPresent()
+                        || name.kind() == Kind.PROMPT
+                        || (stored.details().enable() && stored.numbers(Status.ONLINE).isEmpty());
+        Asset asset =
+                new Asset(
+                        stored.details().withEnable(isEnabled),
+                        labels,
+                        List.copyOf(versions.values()));
+        return new Loaded(name, asset, state, published);
+    }
+
+    private static Map<String, Version> versionsOf(List<Configuration> owned) {
+        Map<String, List<Configuration>> files = new HashMap<>();
+        for (Configuration config : owned) {
+            AssetName.versionAt(config.key())
+                    .ifPresent(
+                            number ->
+                                    files.computeIfAbsent(number, _ -> new ArrayList<>())
+                                            .add(config));
+        }
+        Map<String, Version> versions = new HashMap<>();
+        files.forEach(
+                (number, configs) -> {
+                    Configuration.AuditStamp stamp = configs.getFirst().modified();
+                    List<String> paths =
+                            configs.stream().map(one -> AssetName.pathAt(one.key())).toList();
+                    versions.put(
+                            number,
+                            new Version(
+                                    number,
+                                    Status.OFFLINE,
+                                    stamp.author().user(),
+                                    "",
+                                    stamp.atMillis(),
+                                    paths));
+                });
+        return versions;
+    }
+
+    private static Index index(Asset asset) {
+        return new Index(
+                asset.labels(),
+                asset.versions().stream()
+                        .filter(one -> one.status() == Status.ONLINE)
+                        .collect(Collectors.toMap(Version::version, Version::files)));
+    }
+
+    private static Index indexWith(Asset prompt, Prompt latest) {
+        Index index = index(prompt);
+        index.labels().put(Asset.LATEST, latest.version());
+        index.versions().put(latest.version(), List.of(Prompt.FILE));
+        return index;
+    }
+
+    /**
+     * Returns the edits that change an asset. New files come first and removed files last, so that
+     * the index never lists a missing file. An asset without versions is removed.
+     *
+     * @param drafted the files of the new draft, by their keys
+     */
+    List<ConfigEdit> edits(
+            Caller caller, Loaded before, Asset after, Map<ConfigKey, AssetFile> drafted) {
+        AssetName name = before.name();
+        List<ConfigEdit> edits = new ArrayList<>();
+        drafted.forEach(
+                (key, file) ->
+                        edits.add(
+                                store.read(caller, key)
+                                        .put(
+                                                file.stored(),
+                                                "text",
+                                                name.name(),
+                                                List.of(file.tag()))));
+
+        Optional<String> published = published(caller, name, after, drafted);
+        if (!published.equals(before.published().text())) {
+            edits.add(replace(before.published(), name, published));
+        }
+        Optional<String> state =
+                Optional.of(after).filter(one -> !one.versions().isEmpty()).map(format::text);
+        edits.add(replace(before.state(), name, state));
+
+        Set<ConfigKey> kept = keys(name, after).collect(Collectors.toSet());
+        keys(name, before.asset())
+                .filter(key -> !kept.contains(key))
+                .map(key -> store.read(caller, key))
+                .filter(file -> file.config().isPresent())
+                .forEach(file -> edits.add(file.remove()));
+        return edits;
+    }
+
+    private Optional<String> published(
+            Caller caller, AssetName name, Asset asset, Map<ConfigKey, AssetFile> drafted) {
+        if (name.kind() == Kind.SKILL) {
+            return Optional.of(index(asset))
+                    .filter(index -> asset.details().enable() && !index.versions().isEmpty())
+                    .map(format::text);
+        }
+        return asset.latest()
+                .map(number -> name.file(number, Prompt.FILE))
+                .map(
+                        key ->
+                                drafted.containsKey(key)
+                                        ? drafted.get(key).stored()
+                                        : require(store.read(caller, key)).content().text());
+    }
+
+    private static ConfigEdit replace(Document document, AssetName name, Optional<String> json) {
+        if (json.isPresent()) {
+            return document.put(json.get(), name.name(), List.of());
+        }
+        return document.config().isPresent() ? document.remove() : document.keep();
+    }
+
+    private static Stream<ConfigKey> keys(AssetName name, Asset asset) {
+        return asset.versions().stream()
+                .flatMap(one -> one.files().stream().map(path -> name.file(one.version(), path)));
+    }
+
+    /**
+     * Returns the configurations of a version's files, by path. Nacos lists some files that it has
+     * not stored, and skips them. Pharos stores every file, so a missing file is then an error.
+     */
+    Map<String, Configuration> files(
+            Caller caller, AssetName name, String version, List<String> paths) {
+        boolean isComplete =
+                AssetFile.isTagged(
+                        require(store.read(caller, name.file(version, SkillFiles.MAIN))));
+        Map<String, Configuration> files = new TreeMap<>();
+        for (String path : paths) {
+            Document file = store.read(caller, name.file(version, path));
+            if (isComplete || file.config().isPresent()) {
+                files.put(path, require(file));
+            }
+        }
+        return files;
+    }
+
+    <T> Optional<T> read(Caller caller, ConfigKey key, Class<T> type) {
+        return parse(store.read(caller, key), type);
+    }
+
+    private <T> Optional<T> parse(Document document, Class<T> type) {
+        return document.text()
+                .map(text -> format.read(text, type).orElseThrow(() -> damaged(document.key())));
+    }
+
+    private static Configuration require(Document document) {
+        return document.config().orElseThrow(() -> damaged(document.key()));
+    }
+
+    /** Returns an {@code Unavailable} fault, because clients take "not found" for a deletion. */
+    static FaultException damaged(ConfigKey key) {
+        return FaultException.unavailable(
+                new Phrase(
+                                "configuration {key}, which stores a part of a skill"
+                                        + " or prompt, is missing or damaged")
+                        .with("key", key),
+                new Phrase("roll the configuration back in its history"));
+    }
+}

@@ -1,0 +1,65 @@
+package dev.pharos.server.service.layout;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.JsonWord;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The MCP server, agent, skill or prompt that a configuration stores. The console shows this name
+ * instead of the data id, and leaves such configurations out of counts, lists and comparisons.
+ */
+public record InternalConfig(Kind kind, String name) {
+    /** The tag by which Nacos 3 finds MCP servers (see McpConfigUtils in Nacos 3.0.3). */
+    public static final String MCP_TAG = "nacos.internal.config=mcp";
+
+    public static final String AGENT_TAG = "nacos.internal.config=agent";
+    public static final String AGENT_CARD_TAG = "nacos.internal.config=agent-version";
+
+    /** What an internal configuration stores. */
+    @JsonTypeName("InternalKind")
+    public enum Kind implements JsonWord {
+        MCP,
+        AGENT,
+        SKILL,
+        PROMPT
+    }
+
+    /**
+     * Returns what a configuration stores, or empty for an ordinary configuration. For MCP servers
+     * and agents the tag decides, because users may have their own group {@code agent}.
+     */
+    public static Optional<InternalConfig> of(ConfigKey key, ConfigMetadata metadata) {
+        List<String> tags = metadata.tags().orElse(List.of());
+        if (tags.contains(MCP_TAG) || tags.contains(AGENT_TAG) || tags.contains(AGENT_CARD_TAG)) {
+            String name = metadata.app().filter(app -> !app.isEmpty()).orElse(key.dataId());
+            return Optional.of(
+                    new InternalConfig(tags.contains(MCP_TAG) ? Kind.MCP : Kind.AGENT, name));
+        }
+        return AssetName.owning(key, metadata).map(InternalConfig::of);
+    }
+
+    static InternalConfig of(AssetName asset) {
+        return new InternalConfig(Kind.valueOf(asset.kind().name()), asset.name());
+    }
+
+    public static boolean is(Configuration config) {
+        return of(config.key(), config.metadata()).isPresent();
+    }
+
+    /** Returns the kind and the name, such as "skill pdf". */
+    public Phrase phrase() {
+        Phrase phrase =
+                switch (kind) {
+                    case MCP -> new Phrase("MCP server {name}");
+                    case AGENT -> new Phrase("agent {name}");
+                    case SKILL -> new Phrase("skill {name}");
+                    case PROMPT -> new Phrase("prompt {name}");
+                };
+        return phrase.with("name", name);
+    }
+}
