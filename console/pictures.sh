@@ -1,14 +1,18 @@
 #!/bin/sh
-# Makes the pictures of the README again: starts a node with sample data, and looks at its console.
-# The machine needs a font with Chinese characters, for the button that switches the language.
+# Makes the pictures of the README and the manual again: starts the demo, and looks at its console.
+# The machine needs a font with Chinese characters.
 set -eu
 cd "$(dirname "$0")/.."
 
-port=${1:-18848}
-data=$(mktemp -d)
-top=$PWD
-trap '"$top/pharos" stop --data "$data"; rm -rf "$data"' EXIT
-./pharos start --background --data "$data" --port "$port" --set server.address=127.0.0.1 \
-    --set nacos.core.auth.console.enabled=false --set pharos.registry.allowed-networks=127.0.0.0/8
+port=${1:-18850}
+output=$(mktemp)
+PHAROS_LANGUAGE=en ./pharos demo --port "$port" >"$output" &
+demo=$!
+trap 'kill "$demo"; wait "$demo"; rm -f "$output"' EXIT
+until grep -q 'Ctrl-C' "$output"; do
+    kill -0 "$demo"
+    sleep 1
+done
 cd console
-PHAROS_NODES="[{\"url\":\"http://127.0.0.1:$port/nacos/\",\"pid\":0}]" npm run test:browser pictures
+PHAROS_PASSWORD=$(sed -n 's/.*, password //p' "$output") \
+    PHAROS_NODES="[{\"url\":\"http://127.0.0.1:$port/nacos/\",\"pid\":0}]" npm run test:browser pictures

@@ -116,7 +116,7 @@ test('the page of another node shows the new leader, and then the lost majority'
   await button(page, '发布…').click();
   await answer(page, '发布');
   const refusal = page.locator('.ant-message, .ant-notification, [role=dialog]');
-  const noLeader = refusal.getByText(/没有领导者：|请求仍有可能已成功/).first();
+  const noLeader = refusal.getByText(/没有 Leader：|请求仍有可能已成功/).first();
   await noLeader.waitFor();
   expect(await prose(noLeader)).not.toMatch(ENGLISH_SENTENCE);
   await page.goto(`${other.url}#/cluster`);

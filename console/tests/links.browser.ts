@@ -187,17 +187,17 @@ test('a link shows an outage, and its removal warns about remaining copies', asy
   await page.getByText('1 个实例副本未得到确认').waitFor();
   await screenshot(page, 'link-unreachable-zh');
   await button(page, '移除').click();
-  await dialog(page).getByText('链接没有最新数据').waitFor();
+  await dialog(page).getByText('同步任务没有最新数据').waitFor();
   await answer(page, '移除');
   await page.getByText('对端可能仍留有副本').waitFor();
-  await page.getByText('还没有链接。').waitFor();
+  await page.getByText('还没有同步任务。').waitFor();
   await screenshot(page, 'link-removed-zh');
 
   await page.goto(`${url}#/access?tab=audit&text=old`);
-  await page.getByText(/^添加链接 old：.*对端用户 nacos，实例双向复制，配置从对端复制$/).waitFor();
-  await page.getByText(/^修改链接 old：.*配置复制到对端$/).waitFor();
-  await page.getByText(/^通过链接 old 覆盖 .*b\.txt 等 2 个配置$/).waitFor();
-  await page.getByText('移除链接 old').waitFor();
+  await page.getByText(/^添加同步任务 old：.*对端用户 nacos，实例双向复制，配置从对端复制$/).waitFor();
+  await page.getByText(/^修改同步任务 old：.*配置复制到对端$/).waitFor();
+  await page.getByText(/^通过同步任务 old 覆盖 .*b\.txt 等 2 个配置$/).waitFor();
+  await page.getByText('移除同步任务 old').waitFor();
   await screenshot(page, 'link-audit-zh');
 });
 

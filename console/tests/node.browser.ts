@@ -122,9 +122,9 @@ test('two people’s changes are joined', async () => {
 test('a content reaches some addresses first', async () => {
   await write(`${YAML}\n# ${HOSTILE}`);
   await button('Publish …').click();
-  await page.getByText('Only to some addresses').click();
+  await page.getByText('Gray release (Beta)').click();
   await page.getByRole('textbox', { name: 'Addresses' }).fill('10.0.0.5');
-  await button(/^Publish$/).click();
+  await button(/^Start the gray release$/).click();
   await page.locator('.card').getByText('10.0.0.5').waitFor();
   await page.getByText('onerror').first().waitFor();
   await look(page, 'gray');
@@ -135,7 +135,7 @@ test('a content reaches some addresses first', async () => {
 
 test('a former content comes back', async () => {
   await page.getByRole('tab', { name: 'History' }).click();
-  await button('Compare').last().click();
+  await button('Compare and roll back').last().click();
   await screenshot(page, 'history');
   await button('Roll back to this version').click();
   await page.getByText('Rolled back').waitFor();

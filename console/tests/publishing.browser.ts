@@ -181,7 +181,7 @@ test('deleting, rolling back and promoting name the affected applications', asyn
     await answer(page, close);
     await page.getByRole('dialog').waitFor({ state: 'hidden' });
   };
-  await button(page, 'Compare').last().click();
+  await button(page, 'Compare and roll back').last().click();
   await expectApps('Close');
   await button(page, 'Delete').click();
   await expectApps('Cancel');

@@ -254,7 +254,7 @@ test('an import shows what it will do; like a copy, it becomes a request where i
   await amy
     .locator('input[type=file]')
     .setInputFiles({ name: 'a.zip', mimeType: 'application/zip', buffer });
-  await sees(amy, 'Stops the import 1');
+  await sees(amy, 'Conflict 1');
   await amy.getByLabel('Configurations that exist already').click();
   await amy.getByTitle('Keep those that exist').click();
   await sees(amy, 'New 1 · Kept 1');
@@ -263,7 +263,7 @@ test('an import shows what it will do; like a copy, it becomes a request where i
 
   await amy.goto(`${url}#/configs?namespaceId=trial&dataId=steps`);
   await amy.getByRole('row', { name: 'steps.txt' }).getByRole('checkbox').check();
-  await button(amy, 'Copy to …').click();
+  await button(amy, 'Clone …').click();
   await amy.getByLabel('Into the namespace').fill('live');
   await amy.keyboard.press('Enter');
   await amy.getByText('Add to my open request').click();

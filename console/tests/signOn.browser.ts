@@ -81,7 +81,7 @@ test('an administrator creates a token, finds its missing right, and revokes it'
   const status = async () => (await fetch(`${url}v3/console/ops/rights`, { headers })).status;
   expect(await status()).toBe(200);
   await page.getByRole('tab', { name: 'API tokens' }).click();
-  await button(page, 'Revoke').click();
-  await answer(page, 'Revoke');
+  await button(page, 'Revoke the token').click();
+  await answer(page, 'Revoke the token');
   await expect.poll(status, WAIT).toBe(403);
 });

@@ -87,9 +87,9 @@ test('a gray release shows in the list, the editor and the dialogs', async () =>
   const page = await open(pathOf(config));
   await append(page, ' trial');
   await button(page, 'Publish …').click();
-  await page.getByText('Only to some addresses').click();
+  await page.getByText('Gray release (Beta)').click();
   await page.getByRole('textbox', { name: 'Addresses' }).fill('127.0.1.1');
-  await answer(page, 'Publish');
+  await answer(page, 'Start the gray release');
   await page.getByRole('tab', { name: 'Gray releases 1', selected: true }).waitFor();
   await page.getByRole('link', { name: 'Back' }).click();
   await page.getByRole('row', { name: 'gray.txt Gray' }).getByRole('link').click();

@@ -3,13 +3,20 @@ import type { Page } from './types';
 
 export type Kind = 'mcp' | 'agents';
 
-/** An MCP server or an agent in a list. */
-export interface Entry {
+/** A row of the lists of the AI registry. */
+export interface Row {
   /** Unique in its list, which the name of an MCP server need not be. */
   id: string;
   name: string;
   description: string;
   latest: string;
+  onlineCount: number;
+  /** Why the entry cannot be read. */
+  problem?: string;
+}
+
+/** An MCP server or an agent in a list. */
+export interface Entry extends Row {
   /** Oldest first. */
   versions: string[];
 }
@@ -18,11 +25,11 @@ export interface Entry {
 export interface Offer {
   description: string;
   /** Tools or skills. */
-  abilities: { name: string; description: string }[];
+  abilities: { name: string; description: string; parameters: string[] }[];
   endpoints: { url: string; transport: string }[];
 }
 
-interface Filter {
+export interface Filter {
   namespaceId: string;
   name: string;
   pageNo: number;
@@ -41,6 +48,9 @@ export const list = (value: unknown): Members[] =>
 const ability = (one: Members) => ({
   name: text(one['name'] ?? one['id']),
   description: text(one['description']),
+  parameters: Object.entries(members(members(one['inputSchema'])['properties'])).map(
+    ([name, schema]) => [name, text(members(schema)['type'])].filter(Boolean).join(': '),
+  ),
 });
 
 /** MCP servers are searched by a regular expression. */
@@ -56,6 +66,7 @@ export async function listEntries(kind: Kind, { name, ...filter }: Filter): Prom
     name: text(one['name']),
     description: text(one['description']),
     latest: text(one['latestPublishedVersion']),
+    onlineCount: list(one['versionDetails']).length,
     versions: list(one['versionDetails']).map((detail) => text(detail['version'])),
   }));
   return { ...page, pageItems };

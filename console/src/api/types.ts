@@ -42,6 +42,8 @@ export interface ConfigDetail extends ConfigKey {
   desc: string | null;
   appName: string | null;
   configTags: string | null;
+  /** Empty or null unless a client has encrypted the content. */
+  encryptedDataKey: string | null;
   modifyTime: number;
   /** Author of the last change. */
   createUser: string | null;

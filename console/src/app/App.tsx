@@ -6,6 +6,7 @@ import { ApiError, SilenceError } from '../api/http';
 import { catalogueOf, LanguageContext, translator, type Language } from '../i18n';
 import { AppearanceContext } from './appearance';
 import { Gate } from './Gate';
+import { pollInterval } from './live';
 import {
   preferredAppearance,
   preferredLanguage,
@@ -21,6 +22,7 @@ const queries = new QueryClient({
       // A browser that believes itself offline would let requests wait without an end.
       networkMode: 'always',
       refetchOnWindowFocus: true,
+      refetchInterval: pollInterval,
       // A refusal stays one; what did not arrive may the next time.
       retry: (failures, error) =>
         failures < 2 &&

@@ -1,5 +1,4 @@
 import {
-  GlobalOutlined,
   LockOutlined,
   MenuOutlined,
   MoonOutlined,
@@ -10,11 +9,12 @@ import { useIsFetching, type Query } from '@tanstack/react-query';
 import { Button, Drawer, Select, Spin, Tooltip } from 'antd';
 import { lazy, Suspense, useEffect, useState } from 'react';
 import { Navigate, NavLink, Route, Routes, useLocation } from 'react-router';
+import { LanguageButton } from '../components/LanguageButton';
 import { ProtectedTag } from '../components/NamespaceTag';
 import { pathIn, rememberAddress } from '../components/paths';
 import { QuickOpen } from '../components/QuickOpen';
 import { plain } from '../components/text';
-import { catalogueAfter, useTranslation, type Text } from '../i18n';
+import { useTranslation, type Text } from '../i18n';
 import OverviewPage from '../pages/OverviewPage';
 import { useLook } from './appearance';
 import { DraftBanner, StatusBanner } from './Banners';
@@ -229,21 +229,13 @@ function ConnectionLight({ connection }: { connection: Connection }) {
 }
 
 function Preferences() {
-  const { t, language } = useTranslation();
-  const { appearance, setAppearance, setLanguage } = useLook();
+  const { t } = useTranslation();
+  const { appearance, setAppearance } = useLook();
   const { username } = useSession();
   const dark = appearance === 'dark';
-  const next = catalogueAfter(language);
   return (
     <>
-      <Button
-        type="text"
-        icon={<GlobalOutlined />}
-        onClick={() => setLanguage(next.language)}
-        aria-label={next.name}
-      >
-        <span className="wide-only">{next.name}</span>
-      </Button>
+      <LanguageButton />
       <Button
         type="text"
         icon={dark ? <SunOutlined /> : <MoonOutlined />}

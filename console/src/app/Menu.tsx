@@ -50,7 +50,7 @@ const GROUPS: { title?: Text; pages: Page[] }[] = [
     title: 'Service registry',
     pages: [
       { path: '/services', text: 'Services', icon: <AppstoreOutlined /> },
-      { path: '/ai', text: 'MCP and agents', icon: <RobotOutlined /> },
+      { path: '/ai', text: 'AI registry', icon: <RobotOutlined /> },
       { path: '/locks', text: 'Locks', icon: <LockOutlined />, forAdmins: true },
       { path: '/clients', text: 'Clients', icon: <LaptopOutlined />, forAdmins: true },
     ],

@@ -8,6 +8,14 @@ import { joinStream } from './sharedStream';
  */
 const SUBJECTS = new Set(['services', 'configs', 'requests', 'cluster']);
 
+/** The first words of the keys of the lists that no event reports. */
+const POLLED = new Set(['access']);
+const POLL_MILLIS = 5_000;
+
+/** Returns how often a query is repeated unless it names its own interval. */
+export const pollInterval = ({ queryKey }: { queryKey: readonly unknown[] }) =>
+  POLLED.has(String(queryKey[0])) && POLL_MILLIS;
+
 const PAUSE_FACTOR = 4;
 const PAUSE_MAX_MILLIS = 1000;
 

@@ -33,7 +33,7 @@ function inNamespace(pathname: string, search: string, namespaceId: string): str
 export function useAddressScope(rights: Rights): Scope | undefined {
   const { pathname, search } = useLocation();
   const navigate = useNavigate();
-  const listed = useQuery({ queryKey: ['namespaces'], queryFn: listNamespaces });
+  const listed = useQuery({ queryKey: ['configs', 'namespaces'], queryFn: listNamespaces });
   // Pages wait for the protections, so that they offer no write that would be refused.
   const { data: protections, isFetched: knowsProtections } = useQuery({
     queryKey: ['requests', 'protections'],

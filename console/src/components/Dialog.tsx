@@ -1,13 +1,19 @@
-import { Modal, type ModalProps } from 'antd';
-import { useEffect, useState } from 'react';
+import { App, Modal, type ModalProps } from 'antd';
+import { useEffect, useRef, useState } from 'react';
+import { useTranslation } from '../i18n';
 
 /**
  * Dialog that is open while it is rendered. Its end gives the focus back to where it was, or to the
- * page if that element is gone, so that the keyboard goes on from there. A click beside it does not
- * close it, which would lose what was typed.
+ * page if that element is gone, so that the keyboard goes on from there.
+ *
+ * Only the buttons at its foot discard typed text at once. Esc and the cross ask first, and a click
+ * beside the dialog does nothing.
  */
-export function Dialog(props: Omit<ModalProps, 'open'>) {
+export function Dialog({ onCancel, ...props }: Omit<ModalProps, 'open'>) {
+  const { t } = useTranslation();
+  const { modal } = App.useApp();
   const [opener] = useState(() => document.activeElement);
+  const hasTyped = useRef(false);
   useEffect(
     () => () => {
       const isThere = opener instanceof HTMLElement && opener.checkVisibility();
@@ -15,5 +21,33 @@ export function Dialog(props: Omit<ModalProps, 'open'>) {
     },
     [opener],
   );
-  return <Modal open mask={{ closable: false }} {...props} />;
+  const cancel: ModalProps['onCancel'] = (event) => {
+    const isButton = event.type === 'click' && (event.target as Element).closest('.ant-modal-footer');
+    if (isButton || !hasTyped.current) {
+      onCancel?.(event);
+      return;
+    }
+    modal.confirm({
+      title: t('Discard what you have typed?'),
+      okText: t('Discard'),
+      okButtonProps: { danger: true },
+      cancelText: t('Keep editing'),
+      focusable: { autoFocusButton: 'cancel' },
+      onOk: () => onCancel?.(event),
+    });
+  };
+  return (
+    <Modal
+      open
+      mask={{ closable: false }}
+      onCancel={cancel}
+      modalRender={(content) => (
+        // A radio button or a checkbox sends a plain Event.
+        <div onInput={({ nativeEvent }) => (hasTyped.current ||= nativeEvent instanceof InputEvent)}>
+          {content}
+        </div>
+      )}
+      {...props}
+    />
+  );
 }

@@ -94,7 +94,7 @@ function FindingAlert({ cause, consequences, status }: Group & { status: Cluster
 }
 
 /** Conditions that an operator should resolve. */
-export function Findings({ status }: { status: ClusterStatus }) {
+export function Findings({ status, withReviews }: { status: ClusterStatus; withReviews?: true }) {
   const { t } = useTranslation();
   const { findings } = status;
   const troubled = useQuery({
@@ -112,7 +112,7 @@ export function Findings({ status }: { status: ClusterStatus }) {
   const isOpen = useOpenAccess();
   const isOffline = useFreshness().offlineSince !== undefined;
   const reviews = useWaitingReviews();
-  const waiting = reviews.data ?? [];
+  const waiting = withReviews ? (reviews.data ?? []) : [];
   if (!isOpen && waiting.length + findings.length + services.length + status.refusals.length === 0) {
     return (
       troubled.isSuccess &&

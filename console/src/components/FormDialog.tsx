@@ -1,7 +1,10 @@
 import { Form, type FormProps } from 'antd';
+import type { NamePath } from 'antd/es/form/interface';
 import { useId, useState, type ReactNode } from 'react';
+import { ApiError } from '../api/http';
 import { useTranslation, type Text } from '../i18n';
 import { Dialog } from './Dialog';
+import { explain } from './Failure';
 import { useAction } from './useAction';
 
 interface Props<T> {
@@ -29,11 +32,21 @@ export function FormDialog<T>({
 }: Props<T>) {
   const { t } = useTranslation();
   const name = useId();
+  const [form] = Form.useForm<T>();
   const run = useAction();
   const [isBusy, setBusy] = useState(false);
+  /** Shows a refusal below the field that the server names, if the form has that field. */
+  const showAtField = (error: unknown) => {
+    const coded = error instanceof ApiError ? error.coded : undefined;
+    const field = String(coded?.code === 'invalid' ? coded.values['field'] : '') as NamePath<T>;
+    if (!form.getFieldInstance(field)) return false;
+    form.setFields([{ name: field, errors: [explain(error, t)] }]);
+    form.focusField(field);
+    return true;
+  };
   const submit = async (values: T) => {
     setBusy(true);
-    if (await run(() => change(values), done)) onClose();
+    if (await run(() => change(values), done, showAtField)) onClose();
     else setBusy(false);
   };
   return (
@@ -46,6 +59,7 @@ export function FormDialog<T>({
       onCancel={onClose}
     >
       <Form<T>
+        form={form}
         name={name}
         layout="vertical"
         initialValues={initialValues}

@@ -7,7 +7,7 @@ interface Props {
   to?: string;
 }
 
-/** Name that users chose: whole on demand, and with all its characters visible. */
+/** Name that users chose, whole and with all its characters visible. */
 export function Name({ text, to }: Props) {
   const shown = plain(text);
   const cut = <span title={shown}>{shown}</span>;

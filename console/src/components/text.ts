@@ -19,12 +19,22 @@ export function plain(text: string): string {
     .replace(/[\u200b-\u200f\u2028-\u202e\u2060-\u2069\ufeff]/g, codeOf);
 }
 
+/** The commas and semicolons that separate the values of a list, in English and in Chinese. */
+export const SEPARATORS = [',', ';', '\uff0c', '\uff1b', '\u3001'];
+
+/** Splits a typed list at its separators. */
+export const itemsIn = (text: string): string[] =>
+  text
+    .split(new RegExp(`[${SEPARATORS.join('')}]`))
+    .map((item) => item.trim())
+    .filter((item) => item !== '');
+
 /**
  * Splits a list of IP addresses, typed with any commas and spaces. It is empty if a part is none,
  * because a server would take that for an address that no client has.
  */
 export function addressesIn(text: string): string[] {
-  const parts = text.split(/[\s,;\uff0c\uff1b\u3001]+/).filter((part) => part !== '');
+  const parts = itemsIn(text.replace(/\s/g, ','));
   return parts.every((part) => /^[\da-f]*[.:][\da-f.:]+$/i.test(part)) ? parts : [];
 }
 

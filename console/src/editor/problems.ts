@@ -64,6 +64,11 @@ function inJson(text: string): Problem[] {
 function inYaml(text: string): Problem[] {
   const documents = parseAllDocuments(text, { prettyErrors: false, strict: true });
   if (!Array.isArray(documents)) return [];
+  const wideColon = /^[ -]*[\w.-]+\uff1a/m.exec(text);
+  if (wideColon && documents.some(({ errors }) => errors.length > 0)) {
+    const message = 'the colon is a full-width character; type an ASCII colon';
+    return [at(wideColon.index + wideColon[0].length - 1, text, message, message)];
+  }
   return documents.flatMap(({ errors, warnings }) =>
     [...errors, ...warnings].map(
       ({ pos, message, name, code }): Problem => ({

@@ -68,7 +68,7 @@ test('the code contains no Chinese', () => {
 
 test('only the user names that Pharos gives are translated', () => {
   const names = ['(operator)', '(server)', 'link old', 'operator'];
-  expect(names.map(translator('zh').user)).toEqual(['（本机运维）', '（服务端）', '链接 old', 'operator']);
+  expect(names.map(translator('zh').user)).toEqual(['（本机运维）', '（服务端）', '同步任务 old', 'operator']);
 });
 
 test('a further language needs only its catalogue', { timeout: 30_000 }, async () => {

@@ -2,7 +2,9 @@ import { PlusOutlined } from '@ant-design/icons';
 import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Tabs } from 'antd';
 import { useState } from 'react';
-import { listEntries, type Entry, type Kind } from '../api/ai';
+import { listEntries, type Entry, type Kind, type Row } from '../api/ai';
+import { listAssets, type AssetKind } from '../api/assets';
+import type { Page } from '../api/types';
 import { useScope } from '../app/session';
 import { DataTable } from '../components/DataTable';
 import { Heading } from '../components/Heading';
@@ -11,29 +13,40 @@ import { InNamespace } from '../components/NamespaceTag';
 import { SearchField } from '../components/SearchField';
 import { useUrlState } from '../components/useUrlState';
 import { useTranslation } from '../i18n';
+import { AssetDetails } from './ai/AssetDetails';
+import { PromptDialog } from './ai/PromptDialog';
+import { SkillDialog } from './ai/SkillDialog';
 import { useWriteAccess } from './ai/useWriteAccess';
 import { VersionDetails } from './ai/VersionDetails';
 import { VersionDialog } from './ai/VersionDialog';
 
 const INITIAL = { tab: 'mcp', name: '', pageNo: 1, pageSize: 20 };
 
-/** Lists and manages MCP servers and agents. */
+const NEW = {
+  mcp: 'New MCP server',
+  agents: 'New agent',
+  skills: 'Upload a skill',
+  prompts: 'New prompt',
+} as const;
+
+/** Lists and manages MCP servers, agents, skills and prompts. */
 export default function AiPage() {
   const { t } = useTranslation();
   const [{ tab }, setState] = useUrlState(INITIAL);
-  const kind = tab === 'agents' ? tab : 'mcp';
+  const kind = Object.hasOwn(NEW, tab) ? (tab as keyof typeof NEW) : 'mcp';
   const access = useWriteAccess(kind);
   const [isCreating, setCreating] = useState(false);
+  const close = () => setCreating(false);
   return (
     <>
-      <Heading title={<InNamespace>{t('MCP and agents')}</InNamespace>}>
+      <Heading title={<InNamespace>{t('AI registry')}</InNamespace>}>
         {access === 'allowed' && (
           <Button
             type="primary"
             icon={<PlusOutlined aria-hidden />}
             onClick={() => setCreating(true)}
           >
-            {kind === 'mcp' ? t('New MCP server') : t('New agent')}
+            {t(NEW[kind])}
           </Button>
         )}
       </Heading>
@@ -41,11 +54,15 @@ export default function AiPage() {
         <Alert
           type="info"
           title={t(
-            'This namespace is protected. To change MCP servers and agents here, you need a role that is exempt from the protection.',
+            'This namespace is protected. To change anything on this page, you need a role that is exempt from the protection.',
           )}
         />
       )}
-      {isCreating && <VersionDialog kind={kind} onClose={() => setCreating(false)} />}
+      {isCreating && (kind === 'mcp' || kind === 'agents') && (
+        <VersionDialog kind={kind} onClose={close} />
+      )}
+      {isCreating && kind === 'skills' && <SkillDialog onClose={close} />}
+      {isCreating && kind === 'prompts' && <PromptDialog onClose={close} />}
       <Tabs
         activeKey={kind}
         onChange={(next) => setState({ tab: next })}
@@ -53,20 +70,24 @@ export default function AiPage() {
         items={[
           { key: 'mcp', label: t('MCP servers'), children: <Entries kind="mcp" /> },
           { key: 'agents', label: t('Agents'), children: <Entries kind="agents" /> },
+          { key: 'skills', label: t('Skills'), children: <Entries kind="skills" /> },
+          { key: 'prompts', label: t('Prompts'), children: <Entries kind="prompts" /> },
         ]}
       />
     </>
   );
 }
 
-function Entries({ kind }: { kind: Kind }) {
+function Entries({ kind }: { kind: Kind | AssetKind }) {
   const { t } = useTranslation();
   const { namespaceId } = useScope();
   const [{ name, pageNo, pageSize }, setState] = useUrlState(INITIAL);
+  const isAsset = kind === 'skills' || kind === 'prompts';
   const filter = { namespaceId, name, pageNo, pageSize };
   const entries = useQuery({
     queryKey: ['configs', 'ai', kind, filter],
-    queryFn: () => listEntries(kind, filter),
+    queryFn: (): Promise<Page<Row>> =>
+      (isAsset ? listAssets(kind, filter) : listEntries(kind, filter)),
   });
   return (
     <>
@@ -78,7 +99,7 @@ function Entries({ kind }: { kind: Kind }) {
           onSearch={(wanted) => setState({ name: wanted })}
         />
       </div>
-      <DataTable<Entry>
+      <DataTable<Row>
         query={entries}
         paging={filter}
         onPage={setState}
@@ -86,14 +107,19 @@ function Entries({ kind }: { kind: Kind }) {
         tableLayout="fixed"
         empty={
           name === ''
-            ? t('None here yet. Publish with this console, a Nacos 3.1 client or the admin API.')
+            ? t('None here yet. Publish with this console, a Nacos 3 client or the admin API.')
             : t('No name fits. Search for less, or in another namespace.')
         }
         expandable={{
           expandRowByClick: true,
           columnTitle: <span className="unseen">{t('Details')}</span>,
           expandedRowRender: (entry, _, __, isOpen) =>
-            isOpen && <VersionDetails kind={kind} entry={entry} />,
+            isOpen &&
+            (isAsset ? (
+              <AssetDetails kind={kind} name={entry.name} />
+            ) : (
+              <VersionDetails kind={kind} entry={entry as Entry} />
+            )),
         }}
         columns={[
           { title: t('Name'), render: (_, one) => <Name text={one.name} /> },
@@ -102,10 +128,10 @@ function Entries({ kind }: { kind: Kind }) {
             className: 'minor',
             responsive: ['md'],
             width: '40%',
-            render: (_, one) => <Name text={one.description} />,
+            render: (_, one) => <Name text={t.field(one, 'problem') || one.description} />,
           },
           { title: t('Latest version'), render: (_, one) => <Name text={one.latest} /> },
-          { title: t('Versions'), align: 'right', render: (_, one) => one.versions.length },
+          { title: t('Online versions'), align: 'right', render: (_, one) => one.onlineCount },
         ]}
       />
     </>

@@ -89,7 +89,7 @@ function StoredConfig({ place }: { place: ConfigKey }) {
             {current ? (
               <>
                 {t('Changed')} <Time at={current.modifyTime} />
-                {(current.createUser ?? '') !== '' && <> · {plain(current.createUser ?? '')}</>}
+                {(current.createUser ?? '') !== '' && <> · {plain(t.user(current.createUser ?? ''))}</>}
               </>
             ) : (
               t(

@@ -2,7 +2,7 @@ import { PlusOutlined } from '@ant-design/icons';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { App, Button, Dropdown, Segmented, Select, Tag } from 'antd';
 import { memo, useCallback, useRef, useState } from 'react';
-import { useNavigate } from 'react-router';
+import { Link, useNavigate } from 'react-router';
 import { exportFound, exportSelected, listConfigs, type ConfigFilter } from '../api/configs';
 import type { ConfigSummary, Export } from '../api/types';
 import { useScope, useSession } from '../app/session';
@@ -36,6 +36,8 @@ const INITIAL = {
   /** `all`, `gray` or `deleted`. */
   show: 'all',
   showInternal: false,
+  sort: 'CREATED',
+  descending: false,
   pageNo: 1,
   pageSize: 20,
 };
@@ -47,7 +49,7 @@ export default function ConfigsPage() {
   const { namespaceId } = useScope();
   const { canWrite } = useSession();
   const navigate = useNavigate();
-  const [{ show, showInternal, ...filter }, setFilter] = useUrlState(INITIAL);
+  const [{ show, showInternal, sort, descending, ...filter }, setFilter] = useUrlState(INITIAL);
   const showsDeleted = show === 'deleted';
   const [selected, setSelected] = useState<ConfigSummary[]>([]);
   const [dialog, setDialog] = useState<Dialog | null>(null);
@@ -58,7 +60,8 @@ export default function ConfigsPage() {
   const { pageNo, pageSize, ...searched } = filter;
   const isFiltered = show === 'gray' || Object.values(searched).some((value) => value !== '');
   // A search hides nothing, so that it finds the same configurations as its export.
-  const listed = isFiltered || showInternal ? query : { ...query, internal: false };
+  const internal = isFiltered || showInternal ? undefined : false;
+  const listed = { ...query, internal, sort, descending } as ConfigFilter;
   const configs = useQuery({
     queryKey: ['configs', 'list', listed],
     queryFn: ({ signal }) => listConfigs(listed, signal),
@@ -176,7 +179,7 @@ export default function ConfigsPage() {
         <div className="selection">
           <span>{t('{count} selected', { count: selected.length })}</span>
           <Button onClick={() => void download(exportSelected(selected))}>{t('Export')}</Button>
-          {canWrite && <Button onClick={() => setDialog('clone')}>{t('Copy to …')}</Button>}
+          {canWrite && <Button onClick={() => setDialog('clone')}>{t('Clone …')}</Button>}
           {canWrite && (
             <Button danger onClick={() => setDialog('delete')}>
               {t('Delete')}
@@ -194,6 +197,8 @@ export default function ConfigsPage() {
           query={configs}
           paging={{ pageNo, pageSize }}
           onPage={setFilter}
+          sorting={{ sort, descending }}
+          onSort={setFilter}
           rowKey="id"
           empty={
             isFiltered
@@ -208,6 +213,8 @@ export default function ConfigsPage() {
           columns={[
             {
               title: t('Data ID'),
+              key: 'DATA_ID',
+              sorter: true,
               render: (_, one) => (
                 <>
                   <span className="marked">
@@ -215,11 +222,14 @@ export default function ConfigsPage() {
                     {one.grayCount > 0 && <Tag color="gold">{t('Gray')}</Tag>}
                   </span>
                   <span className="muted narrow-only">{plain(one.groupName)}</span>
+                  {one.desc !== '' && <div className="muted">{plain(one.desc)}</div>}
                 </>
               ),
             },
             {
               title: t('Group'),
+              key: 'GROUP',
+              sorter: true,
               className: 'minor',
               responsive: ['sm'],
               render: (_, one) => <Name text={one.groupName} />,
@@ -237,14 +247,28 @@ export default function ConfigsPage() {
             },
             {
               title: t('Changed'),
+              key: 'CHANGED',
+              sorter: true,
               responsive: ['md'],
               render: (_, one) => <Time at={one.modifyTime} />,
             },
             {
               key: 'actions',
               align: 'right',
-              width: 48,
-              render: (_, one) => canWrite && <Actions config={one} onChoose={act} />,
+              className: 'row-tasks',
+              render: (_, one) =>
+                canWrite && (
+                  <>
+                    <span className="wide-only">
+                      <Link to={`${configPath(one)}&gray=true`}>{t('Gray release')}</Link>
+                      <Link to={`${configPath(one)}&tab=history`}>{t('Rollback')}</Link>
+                      <button type="button" onClick={() => act(one, 'clone')}>
+                        {t('Clone')}
+                      </button>
+                    </span>
+                    <Actions config={one} onChoose={act} />
+                  </>
+                ),
             },
           ]}
         />
@@ -287,7 +311,7 @@ const Actions = memo(function Actions({ config, onChoose }: ActionsProps) {
       autoFocus
       menu={{
         items: [
-          { key: 'clone', label: t('Copy to …') },
+          { key: 'clone', label: t('Clone …') },
           { key: 'delete', label: t('Delete'), danger: true },
         ],
         onClick: ({ key, domEvent }) => {

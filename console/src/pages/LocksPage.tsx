@@ -19,9 +19,10 @@ export default function LocksPage() {
     placeholderData: keepPreviousData,
     refetchInterval: POLL_MILLIS,
   });
-  const ownerOf = ({ owner }: Lock) => {
+  const ownerOf = ({ owner, app }: Lock) => {
     if (owner === undefined) return t('Reserved for the first waiting client');
-    return owner === '' ? t('A client without an owner id') : <Name text={owner} />;
+    const names = [app, owner].filter(Boolean).join(' · ');
+    return names === '' ? t('A client without an owner id') : <Name text={names} />;
   };
   return (
     <>
@@ -61,7 +62,7 @@ export default function LocksPage() {
         ]}
       />
       <p className="muted">
-        {t('A node knows only the addresses of its own clients. Only the leader knows the time left.')}
+        {t('A holder that has disconnected has no address. Without a leader, the time left is unknown.')}
       </p>
     </>
   );

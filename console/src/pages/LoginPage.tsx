@@ -4,6 +4,7 @@ import { createAdmin, logIn, type Login } from '../api/access';
 import { ApiError } from '../api/http';
 import { Logo } from '../app/Logo';
 import { explain } from '../components/Failure';
+import { LanguageButton } from '../components/LanguageButton';
 import { SignOn } from '../components/SignOn';
 import { useTranslation } from '../i18n';
 
@@ -30,6 +31,7 @@ export function LoginPage(props: Props) {
         </div>
         {!props.needsAdmin && <SignOn />}
         <LoginForm {...props} />
+        <LanguageButton />
       </div>
     </main>
   );

@@ -19,6 +19,7 @@ import { explain } from '../components/Failure';
 import { FormDialog } from '../components/FormDialog';
 import { Heading } from '../components/Heading';
 import { Name } from '../components/Name';
+import { nameRule } from '../components/nameRules';
 import { ProtectedTag } from '../components/NamespaceTag';
 import { pathIn } from '../components/paths';
 import { plain } from '../components/text';
@@ -38,7 +39,7 @@ export default function NamespacesPage() {
   const scope = useScope();
   const [protectedId, setProtectedId] = useState<string | null>(null);
   const [edited, setEdited] = useState<Namespace | 'new' | null>(null);
-  const namespaces = useQuery({ queryKey: ['namespaces'], queryFn: listNamespaces });
+  const namespaces = useQuery({ queryKey: ['configs', 'namespaces'], queryFn: listNamespaces });
 
   const remove = async (one: Namespace) => {
     const name = plain(one.namespaceShowName);
@@ -127,14 +128,19 @@ export default function NamespacesPage() {
           {
             title: t('Name'),
             render: (_, one) => (
-              <Name text={one.namespaceShowName} to={pathIn('/configs', idOf(one))} />
+              <>
+                <Name text={one.namespaceShowName} to={pathIn('/configs', idOf(one))} />
+                <span className="muted narrow-only">{plain(idOf(one))}</span>
+              </>
             ),
           },
           { title: 'ID', responsive: ['sm'], render: (_, one) => <Name text={idOf(one)} /> },
           {
             title: t('Description'),
             responsive: ['md'],
-            render: (_, one) => <Name text={one.namespaceDesc ?? ''} />,
+            render: (_, one) => (
+              <Name text={one.type === 0 ? t('The default namespace') : (one.namespaceDesc ?? '')} />
+            ),
           },
           { title: t('Protection'), render: (_, one) => protectionCell(one) },
           {
@@ -210,6 +216,7 @@ function NamespaceDialog({ namespace, onClose }: DialogProps) {
         <Form.Item
           name="id"
           label="ID"
+          rules={[nameRule('namespace', t)]}
           extra={t('Letters, digits, - and _; it cannot be changed later. Empty: a random one.')}
         >
           <Input />

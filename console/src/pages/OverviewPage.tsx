@@ -42,7 +42,7 @@ export default function OverviewPage() {
   return (
     <>
       <Heading title={<InNamespace>{t('Overview')}</InNamespace>} />
-      <div className="overview-findings">{cluster.data && <Findings status={cluster.data} />}</div>
+      <div className="overview-findings">{cluster.data && <Findings status={cluster.data} withReviews />}</div>
       <Losses />
       <div className="figures">
         <Figure to="/services" name={t('Services')} value={here.services} all={now.services} />
@@ -69,7 +69,7 @@ export default function OverviewPage() {
                 <span className="address">{plain(node.address)}</span>
                 <RoleTag node={node} />
                 <span className="muted">
-                  {node.term !== null && t('term {term}', { term: node.term })}
+                  {isAdmin && node.term !== null && t('term {term}', { term: node.term })}
                 </span>
               </li>
             ))}

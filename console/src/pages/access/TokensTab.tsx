@@ -12,7 +12,8 @@ import {
 import { DataTable } from '../../components/DataTable';
 import { FormDialog } from '../../components/FormDialog';
 import { Name } from '../../components/Name';
-import { plain } from '../../components/text';
+import { nameRule } from '../../components/nameRules';
+import { itemsIn, plain } from '../../components/text';
 import { Time } from '../../components/Time';
 import { clock } from '../../components/time';
 import { useConfirm } from '../../components/useConfirm';
@@ -33,7 +34,7 @@ export function TokensTab() {
       effect: t(
         'If logins are required, the clients with this token are disconnected, and their ephemeral instances are removed.',
       ),
-      button: 'Revoke',
+      button: 'Revoke the token',
       done: 'Saved',
       change: () => revokeToken(name),
     });
@@ -70,7 +71,7 @@ export function TokensTab() {
             align: 'right',
             render: (_, one) => (
               <Button type="link" size="small" danger onClick={() => revoke(one)}>
-                {t('Revoke')}
+                {t('Revoke the token')}
               </Button>
             ),
           },
@@ -82,10 +83,12 @@ export function TokensTab() {
           button="Create"
           done="Created"
           initialValues={{ expires: '90d' }}
-          change={async (values) => setCreated(await createToken(values))}
+          change={async (values) =>
+            setCreated(await createToken({ ...values, roles: itemsIn(values.roles).join(',') }))
+          }
           onClose={() => setAdding(false)}
         >
-          <Form.Item name="name" label={t('Name')} rules={[{ required: true }]}>
+          <Form.Item name="name" label={t('Name')} rules={[{ required: true }, nameRule('token', t)]}>
             <Input autoFocus autoComplete="off" />
           </Form.Item>
           <Form.Item

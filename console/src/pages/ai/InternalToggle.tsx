@@ -9,7 +9,7 @@ interface Props {
   onChange: (isOn: boolean) => void;
 }
 
-/** Offers to list the configurations that store MCP servers and agents, if there are any. */
+/** Offers to list the internal configurations of the AI registry, if there are any. */
 export function InternalToggle({ isOn, onChange }: Props) {
   const { t } = useTranslation();
   const { namespaceId } = useScope();
@@ -23,7 +23,7 @@ export function InternalToggle({ isOn, onChange }: Props) {
   return (
     <div className="filters">
       <Checkbox checked={isOn} onChange={({ target }) => onChange(target.checked)}>
-        {t('Show the internal configurations of MCP servers and agents ({count})', { count })}
+        {t('Show the internal configurations of MCP servers, agents, skills and prompts ({count})', { count })}
       </Checkbox>
     </div>
   );

@@ -40,9 +40,14 @@ export function VersionDetails({ kind, entry }: { kind: Kind; entry: Entry }) {
         <>
           {data.description !== '' && <div>{data.description}</div>}
           <Section title={kind === 'mcp' ? t('Tools') : t('Skills')}>
-            {data.abilities.map(({ name, description }, index) => (
+            {data.abilities.map(({ name, description, parameters }, index) => (
               <li key={index}>
                 <code>{plain(name)}</code> {description}
+                {parameters.length > 0 && (
+                  <div className="muted">
+                    {t('Parameters: {list}', { list: plain(parameters.join(', ')) })}
+                  </div>
+                )}
               </li>
             ))}
           </Section>

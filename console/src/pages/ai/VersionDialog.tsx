@@ -2,6 +2,7 @@ import { Checkbox, Form, Input } from 'antd';
 import type { Kind } from '../../api/ai';
 import { useScope } from '../../app/session';
 import { FormDialog } from '../../components/FormDialog';
+import { nameRule } from '../../components/nameRules';
 import { InNamespace } from '../../components/NamespaceTag';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
@@ -28,6 +29,7 @@ export function VersionDialog({ kind, base, latest = '', onClose }: Props) {
   const { document = {}, isCopy = false } = base ?? {};
   const isEdit = base !== undefined && !isCopy;
   const initial = kind === 'mcp' ? serverValues(document, isCopy) : agentValues(document);
+  const serviceRule = nameRule('service', t);
   const newTitle = kind === 'mcp' ? t('New MCP server') : t('New agent');
   const editTitle = t(isCopy ? 'New version based on {version}' : 'Edit version {version}', {
     version: plain(initial.version),
@@ -43,7 +45,14 @@ export function VersionDialog({ kind, base, latest = '', onClose }: Props) {
       onClose={onClose}
     >
       <div className="ai-row">
-        <RequiredText name="name" label={t('Name')} autoFocus={!base} readOnly={!!base} />
+        <RequiredText
+          name="name"
+          label={t('Name')}
+          autoFocus={!base}
+          readOnly={!!base}
+          // The name of an MCP server becomes the name of the service for its own endpoints.
+          rules={[(form) => (form.getFieldValue('source') === 'address' ? serviceRule : {})]}
+        />
         <RequiredText name="version" label={t('Version')} autoFocus={isCopy} readOnly={isEdit} />
       </div>
       {base && (isCopy || initial.version !== latest) && (

@@ -1,4 +1,4 @@
-import { Form, Input, type InputProps } from 'antd';
+import { Form, Input, type FormRule, type InputProps } from 'antd';
 import { useTranslation } from '../../i18n';
 
 interface Field {
@@ -6,9 +6,11 @@ interface Field {
   label: string;
 }
 
-export function RequiredText({ name, label, ...input }: Field & InputProps) {
+type TextProps = Field & InputProps & { rules?: FormRule[] };
+
+export function RequiredText({ name, label, rules = [], ...input }: TextProps) {
   return (
-    <Form.Item name={name} label={label} rules={[{ required: true, whitespace: true }]}>
+    <Form.Item name={name} label={label} rules={[{ required: true, whitespace: true }, ...rules]}>
       <Input variant={input.readOnly ? 'filled' : 'outlined'} {...input} />
     </Form.Item>
   );

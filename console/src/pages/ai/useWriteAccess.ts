@@ -1,14 +1,17 @@
 import type { Kind } from '../../api/ai';
+import type { AssetKind } from '../../api/assets';
 import { resourceOf } from '../../app/rights';
 import { needsApproval, useScope, useSession } from '../../app/session';
 
-const GROUPS: Record<Kind, string[]> = {
+const GROUPS: Record<Kind | AssetKind, string[]> = {
   mcp: ['mcp-server-versions', 'mcp-server', 'mcp-tools'],
   agents: ['agent', 'agent-version'],
+  skills: ['skill_*'],
+  prompts: ['nacos-ai-prompt', 'prompt__*'],
 };
 
-/** Returns whether the user may change the MCP servers or the agents of the namespace. */
-export function useWriteAccess(kind: Kind): 'allowed' | 'protected' | 'denied' {
+/** Returns whether the user may change the entries of one kind in the namespace. */
+export function useWriteAccess(kind: Kind | AssetKind): 'allowed' | 'protected' | 'denied' {
   const scope = useScope();
   const { namespaceId } = scope;
   const { mayWrite } = useSession();

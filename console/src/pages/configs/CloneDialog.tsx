@@ -1,13 +1,19 @@
-import { Alert, Form } from 'antd';
+import { skipToken, useQuery } from '@tanstack/react-query';
+import { Form, Input, Spin } from 'antd';
 import { useState } from 'react';
-import { cloneConfigs, readConfig, type ImportPolicy } from '../../api/configs';
-import type { Edit } from '../../api/review';
+import { cloneConfigs, type ImportPolicy } from '../../api/configs';
 import type { ConfigSummary } from '../../api/types';
 import { useScope, useSession } from '../../app/session';
+import { Failure } from '../../components/Failure';
+import { Masked } from '../../components/Masked';
+import { errorOf, nameProblem } from '../../components/nameRules';
 import { NamespaceSelect } from '../../components/NamespaceSelect';
 import { InNamespace } from '../../components/NamespaceTag';
+import { DiffView } from '../../editor/DiffView';
 import { useTranslation } from '../../i18n';
 import { useProposal } from '../requests/useProposal';
+import { editsOf, previewOf, readClones } from './clones';
+import { ImportPlan } from './ImportPlan';
 import { TransferDialog } from './TransferDialog';
 
 interface Props {
@@ -15,69 +21,93 @@ interface Props {
   onClose: () => void;
 }
 
-/** Copies configurations into another namespace. */
+/** Clones configurations into another namespace or group, or one configuration under a new name. */
 export function CloneDialog({ configs, onClose }: Props) {
   const { t } = useTranslation();
-  const { namespaceId, namespaces } = useScope();
+  const { namespaceId: own, namespaces } = useScope();
   const { mayWriteIn } = useSession();
-  const targets = namespaces.filter(
-    (one) => one.namespace !== namespaceId && mayWriteIn(one.namespace),
-  );
-  const [target, setTarget] = useState(targets[0]?.namespace);
+  const only = configs.length === 1 ? configs[0] : undefined;
+  const [namespaceId, setNamespaceId] = useState(own);
+  const [group, setGroup] = useState(only?.groupName ?? '');
+  const [dataId, setDataId] = useState(only?.dataId ?? '');
   const [policy, setPolicy] = useState<ImportPolicy>('ABORT');
-  const proposal = useProposal(target ?? namespaceId, configs);
-
-  const editsIn = async (into: string): Promise<Edit[]> => {
-    const edits: Edit[] = [];
-    for (const { groupName, dataId } of configs) {
-      const there = await readConfig({ namespaceId: into, groupName, dataId });
-      if (there && policy === 'ABORT') {
-        throw new Error(
-          t('{name} exists there already. Choose to keep or replace those that exist.', {
-            name: dataId,
-          }),
-        );
-      }
-      if (there && policy === 'SKIP') continue;
-      edits.push({ groupName, dataId, from: namespaceId, baseMd5: there?.md5 ?? '' });
-    }
-    if (edits.length === 0) throw new Error(t('All of them exist there already.'));
-    return edits;
-  };
+  const targets = configs.map((one) => ({
+    ...one,
+    namespaceId,
+    groupName: group.trim() || one.groupName,
+    dataId: dataId.trim() || one.dataId,
+  }));
+  const proposal = useProposal(namespaceId, targets);
+  const [groupProblem, idProblem] = [group, dataId].map((name) => nameProblem('config', name, t));
+  const isOwnPlace =
+    namespaceId === own &&
+    configs.some((one, i) => one.groupName === targets[i]?.groupName && one.dataId === targets[i].dataId);
+  const isValid = !isOwnPlace && !groupProblem && !idProblem;
+  const { data, error, refetch } = useQuery({
+    queryKey: ['clones', configs, targets],
+    queryFn: isValid ? () => readClones(configs, targets) : skipToken,
+    gcTime: 0,
+  });
+  const [first] = data ?? [];
 
   return (
     <TransferDialog
       title={
         <InNamespace>
-          {t('Copy {count} {count:configuration|configurations} from', { count: configs.length })}
+          {t('Clone {count} {count:configuration|configurations} from', { count: configs.length })}
         </InNamespace>
       }
-      button="Copy"
-      now="Copy now"
+      button="Clone"
+      now="Clone now"
       policy={policy}
       onPolicy={setPolicy}
       proposal={proposal}
       transfer={
-        target === undefined
-          ? undefined
-          : {
-              write: (run) => cloneConfigs(target, policy, configs, run, t),
-              propose: async () => proposal.store(await editsIn(target)),
-            }
+        data && {
+          write: (run) => cloneConfigs(namespaceId, policy, targets, run, t),
+          propose: async () => proposal.store(editsOf(data, policy, t)),
+        }
+      }
+      plan={
+        <>
+          {isOwnPlace && <p className="muted">{t('Choose another namespace, group or data ID.')}</p>}
+          {error && <Failure error={error} retry={() => void refetch()} />}
+          {isValid && !data && !error && <Spin />}
+          {data && <ImportPlan preview={previewOf(data, policy)} />}
+          {only && first?.there && (
+            <Masked dataId={[only.dataId, dataId].find((id) => id.startsWith('cipher-')) ?? ''}>
+              <DiffView
+                before={first.there.content}
+                after={first.source.content}
+                format={first.source.type}
+                captions={[t('Published now'), t('The clone')]}
+              />
+            </Masked>
+          )}
+        </>
       }
       onClose={onClose}
     >
-      {target === undefined ? (
-        <Alert type="info" title={t('There is no other namespace yet. Create one first.')} />
-      ) : (
-        <Form.Item label={t('Into the namespace')} htmlFor="target">
-          <NamespaceSelect
-            id="target"
-            autoFocus
-            among={targets}
-            value={target}
-            onChange={setTarget}
-          />
+      <Form.Item label={t('Into the namespace')} htmlFor="target">
+        <NamespaceSelect
+          id="target"
+          autoFocus
+          among={namespaces.filter((one) => mayWriteIn(one.namespace))}
+          value={namespaceId}
+          onChange={setNamespaceId}
+        />
+      </Form.Item>
+      <Form.Item label={t('Group')} htmlFor="clone-group" {...errorOf(groupProblem)}>
+        <Input
+          id="clone-group"
+          value={group}
+          placeholder={t('Keep unchanged')}
+          onChange={({ target }) => setGroup(target.value)}
+        />
+      </Form.Item>
+      {only && (
+        <Form.Item label={t('Data ID')} htmlFor="clone-id" {...errorOf(idProblem)}>
+          <Input id="clone-id" value={dataId} onChange={({ target }) => setDataId(target.value)} />
         </Form.Item>
       )}
     </TransferDialog>

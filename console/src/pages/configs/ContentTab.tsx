@@ -1,15 +1,17 @@
-import { useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Alert, App, Button, Form, Input, Select } from 'antd';
 import { useState } from 'react';
 import { useNavigate } from 'react-router';
-import { publish, releaseGray, releaseToTag } from '../../api/configs';
+import { publish, readConfig, releaseGray, releaseToTag } from '../../api/configs';
 import { ApiError } from '../../api/http';
 import type { ConfigDetail, ConfigKey, GrayRelease } from '../../api/types';
 import { needsApproval, useScope, useSession } from '../../app/session';
 import { Dialog } from '../../components/Dialog';
 import { explain } from '../../components/Failure';
 import { Masked } from '../../components/Masked';
+import { errorOf, nameProblem } from '../../components/nameRules';
 import { configPath } from '../../components/paths';
+import { SEPARATORS } from '../../components/text';
 import { useUrlState } from '../../components/useUrlState';
 import { CodeEditor } from '../../editor/CodeEditor';
 import { ConflictView } from '../../editor/ConflictView';
@@ -25,8 +27,8 @@ import { useFollow } from './useFollow';
 /** Code of the interface for a content that is no longer the one that was to be replaced. */
 const CONFLICT = 20005;
 
-/** The line that a search has found. */
-const INITIAL = { line: 0 };
+/** `line` is the line that a search has found. `gray` says that a gray release is being prepared. */
+const INITIAL = { line: 0, gray: false };
 
 interface Props {
   place: ConfigKey;
@@ -45,7 +47,8 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
   const navigate = useNavigate();
   const isReviewed = needsApproval(useScope(), place.namespaceId);
   const [, follow] = useFollow();
-  const [{ line }] = useUrlState(INITIAL);
+  const [{ line, gray }, setState] = useUrlState(INITIAL);
+  const isGray = gray && !isReviewed && current !== null;
   const isNew = place.dataId === '';
   const { shown, names, edits, base, stored, isChanged, isOld, change, discard } = useEdits(
     place,
@@ -108,6 +111,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
     // Without the draft, the editor shows what it has of the server.
     await queries.invalidateQueries({ queryKey: ['configs'] });
     setPublishing(false);
+    if (gray) setState({ gray: false });
     if (audience === 'all') {
       discard();
       void message.success(t('Published'));
@@ -124,7 +128,17 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
     change({ content }, { base: stored });
     setMerging(false);
   };
-  const canPublish = key.dataId !== '' && key.groupName !== '' && isChanged;
+  const groupProblem = isNew ? nameProblem('config', key.groupName, t) : undefined;
+  const isNamed = key.dataId !== '' && key.groupName !== '';
+  const taken = useQuery({
+    queryKey: ['configs', 'taken', key],
+    queryFn: () => readConfig(key),
+    enabled: isNew && isNamed && !isPublishing,
+  });
+  const idProblem = taken.data
+    ? t('This data ID exists in the group already. Open it from the list.')
+    : isNew ? nameProblem('config', key.dataId, t) : undefined;
+  const canPublish = isNamed && isChanged && !idProblem && !groupProblem;
   const askPublish = () => {
     if (isOld) setMerging(true);
     else if (canPublish) setPublishing(true);
@@ -133,6 +147,18 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
   return (
     <div className="content-tab">
       {!isNew && <PendingRequests place={place} />}
+      {gray && (
+        <Alert
+          type="info"
+          showIcon
+          className="gap-below"
+          title={
+            isReviewed
+              ? t('In this protected namespace, request the change first. Its gray release starts at the approved request.')
+              : t('Edit the content for the gray release. You choose its clients in the next step.')
+          }
+        />
+      )}
       {grays.length > 0 && (
         <Alert
           type="warning"
@@ -165,7 +191,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
       <Form layout="vertical" className="config-form" disabled={!canWrite}>
         {isNew && (
           <>
-            <Form.Item label={t('Data ID')} htmlFor="data-id" required>
+            <Form.Item label={t('Data ID')} htmlFor="data-id" required {...errorOf(idProblem)}>
               <Input
                 id="data-id"
                 autoFocus
@@ -179,7 +205,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
                 }
               />
             </Form.Item>
-            <Form.Item label={t('Group')} htmlFor="group" required>
+            <Form.Item label={t('Group')} htmlFor="group" required {...errorOf(groupProblem)}>
               <Input
                 id="group"
                 value={names.groupName}
@@ -212,7 +238,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
             maxCount={5}
             open={false}
             suffix={null}
-            tokenSeparators={[',']}
+            tokenSeparators={SEPARATORS}
             value={shown.configTags === '' ? [] : shown.configTags.split(',')}
             onChange={(tags: string[]) => change({ configTags: tags.join(',') })}
           />
@@ -242,7 +268,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
             {t('Discard')}
           </Button>
           <Button type="primary" disabled={!canPublish} onClick={askPublish}>
-            {isReviewed ? t('Request the change …') : t('Publish …')}
+            {t(isReviewed ? 'Request the change …' : isGray ? 'Gray release …' : 'Publish …')}
           </Button>
         </div>
       )}
@@ -252,6 +278,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
           before={current && stored}
           after={shown}
           grays={grays}
+          isGray={isGray}
           onPublish={send}
           onPropose={propose}
           onClose={() => setPublishing(false)}

@@ -6,7 +6,7 @@ import { endGrayRelease, releaseGray } from '../../api/configs';
 import { listRequests, readRequest } from '../../api/review';
 import type { ConfigDetail, ConfigKey, GrayRelease } from '../../api/types';
 import { needsApproval, useScope, useSession } from '../../app/session';
-import { requestPath } from '../../components/paths';
+import { configPath, requestPath } from '../../components/paths';
 import { Time } from '../../components/Time';
 import { useConfirm } from '../../components/useConfirm';
 import { useTranslation } from '../../i18n';
@@ -24,6 +24,7 @@ interface Props {
 /** Contents that only some clients receive. */
 export function GrayTab({ place, current, grays }: Props & { grays: GrayRelease[] }) {
   const { t } = useTranslation();
+  const { canWrite } = useSession();
   const isReviewed = needsApproval(useScope(), place.namespaceId);
   if (grays.length === 0) {
     return (
@@ -36,10 +37,14 @@ export function GrayTab({ place, current, grays }: Props & { grays: GrayRelease[
                 'All clients receive the same content. In this protected namespace, a gray release starts at an approved change request.',
               )
             : t(
-                'All clients receive the same content. To try another one on a few, edit it and choose them when you publish.',
+                'All clients receive the same content. A gray release gives another content to a few of them.',
               )
         }
-      />
+      >
+        {canWrite && current && !isReviewed && (
+          <Link to={`${configPath(place)}&gray=true`}>{t('Start a gray release')}</Link>
+        )}
+      </Empty>
     );
   }
   return grays.map((release) => (

@@ -3,6 +3,7 @@ import { Button, Tag } from 'antd';
 import { useState } from 'react';
 import { listVersions } from '../../api/configs';
 import type { ConfigDetail, ConfigKey, GrayRelease, Version } from '../../api/types';
+import { useSession } from '../../app/session';
 import { DataTable } from '../../components/DataTable';
 import { Failure } from '../../components/Failure';
 import { authorOf, plain } from '../../components/text';
@@ -29,6 +30,7 @@ interface Props {
 /** The versions of a configuration: what was published when, and by whom. */
 export function HistoryTab({ place, current, grays }: Props) {
   const { t } = useTranslation();
+  const { canWrite } = useSession();
   const [paging, setPaging] = useState({ pageNo: 1, pageSize: 20 });
   const [shown, setShown] = useState<Version | null>(null);
   const history = useQuery({
@@ -92,9 +94,9 @@ export function HistoryTab({ place, current, grays }: Props) {
           {
             key: 'open',
             align: 'right',
-            render: () => (
+            render: (_, { row }) => (
               <Button type="link" size="small">
-                {t('Compare')}
+                {canWrite && row !== undefined ? t('Compare and roll back') : t('Compare')}
               </Button>
             ),
           },

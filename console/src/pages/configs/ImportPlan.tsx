@@ -7,7 +7,7 @@ import { Remarks } from './TransferResult';
 /** In the order in which they deserve attention. */
 const ACTIONS: Record<ImportAction, { text: Text; color: string }> = {
   refuse: { text: 'Refused', color: 'red' },
-  stop: { text: 'Stops the import', color: 'red' },
+  stop: { text: 'Conflict', color: 'red' },
   overwrite: { text: 'Replaced', color: 'orange' },
   create: { text: 'New', color: 'green' },
   unreached: { text: 'Not reached', color: 'default' },
@@ -17,7 +17,7 @@ const ACTIONS: Record<ImportAction, { text: Text; color: string }> = {
 
 const SHOWN = 200;
 
-/** Shows what an import would do. */
+/** Shows what an import or a clone would do. */
 export function ImportPlan({ preview }: { preview: ImportPreview }) {
   const { t } = useTranslation();
   const { counts, items, refusal } = preview;
@@ -26,14 +26,14 @@ export function ImportPlan({ preview }: { preview: ImportPreview }) {
   const actions = (Object.keys(ACTIONS) as ImportAction[]).filter((one) => counts[one] > 0);
   const sorted = actions.flatMap((action) => items.filter((one) => one.action === action));
   return (
-    <section className="import-plan" aria-label={t('What the import will do')}>
+    <section className="import-plan" aria-label={t('What will happen')}>
       {refusal !== undefined && (
         <Alert type="error" showIcon title={plain(t.field(preview, 'refusal'))} />
       )}
       {items.length > 0 && (
         <>
           <div>
-            <b>{t('What the import will do')}</b>{' '}
+            <b>{t('What will happen')}</b>{' '}
             <span className="muted">
               {actions.map((one) => `${t(ACTIONS[one].text)} ${counts[one]}`).join(' · ')}
             </span>
@@ -57,7 +57,7 @@ export function ImportPlan({ preview }: { preview: ImportPreview }) {
           type="warning"
           showIcon
           title={t(
-            'One exists already. To import the others, choose to keep or replace those that exist.',
+            'One exists already. To write the others, choose to keep or replace those that exist.',
           )}
         />
       )}

@@ -29,6 +29,8 @@ interface Props {
   before: ConfigFields | null;
   after: ConfigFields;
   grays: GrayRelease[];
+  /** Whether a gray release is chosen at first. */
+  isGray: boolean;
   onPublish: (audience: Audience) => Promise<void>;
   onPropose: (proposal: Proposal) => Promise<unknown>;
   onClose: () => void;
@@ -49,13 +51,14 @@ export function PublishDialog({
   before,
   after,
   grays,
+  isGray,
   onPublish,
   onPropose,
   onClose,
 }: Props) {
   const { t } = useTranslation();
   const proposal = useProposal(place.namespaceId, [place]);
-  const [chosenKind, setKind] = useState<Kind>('all');
+  const [chosenKind, setKind] = useState<Kind>(isGray ? 'address' : 'all');
   // The clients of a request are chosen when it is published.
   const kind = proposal.isDirect ? chosenKind : 'all';
   const [clients, setClients] = useState(() => typedOf(''));
@@ -103,7 +106,7 @@ export function PublishDialog({
           })}
         </InNamespace>
       }
-      okText={t(proposal.button ?? 'Publish')}
+      okText={t(proposal.button ?? (kind === 'all' ? 'Publish' : 'Start the gray release'))}
       okButtonProps={{ loading: isBusy, disabled: !audience }}
       onOk={publish}
       onCancel={onClose}
@@ -149,8 +152,8 @@ export function PublishDialog({
                         { count },
                       ),
               },
-              { value: 'address', label: t('Only to some addresses, or a percentage') },
-              { value: 'tag', label: t('Only to clients with a tag') },
+              { value: 'address', label: t('Gray release (Beta): some addresses, or a percentage') },
+              { value: 'tag', label: t('Gray release: clients with a tag') },
             ]}
           />
           {kind === 'tag' && (

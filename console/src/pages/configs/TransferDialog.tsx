@@ -70,6 +70,7 @@ export function TransferDialog(props: Props) {
   if (result) {
     return (
       <Dialog
+        key="result"
         title={title}
         okText={t('Close')}
         onOk={onClose}

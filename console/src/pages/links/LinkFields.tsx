@@ -2,6 +2,7 @@ import { Alert, Checkbox, Col, Collapse, Form, Input, InputNumber, Row, Select }
 import type { Direction, LinkOptions } from '../../api/links';
 import { useScope } from '../../app/session';
 import { labelOf } from '../../app/useAddressScope';
+import { SEPARATORS } from '../../components/text';
 import { useTranslation, type Text } from '../../i18n';
 import { DIRECTIONS } from './labels';
 import { needsPassword, type Values } from './values';
@@ -77,7 +78,7 @@ export function LinkFields({ old }: Props) {
         <Select
           mode="tags"
           placeholder={t('All namespaces')}
-          tokenSeparators={[',']}
+          tokenSeparators={SEPARATORS}
           options={namespaces.map(({ namespace: id }) => ({
             value: id || 'public',
             label: labelOf(namespaces, id),

@@ -1,4 +1,5 @@
 import type { LinkOptions, LinkValues } from '../../api/links';
+import { itemsIn } from '../../components/text';
 
 /** The fields of the form. An emptied number is null. */
 export interface Values
@@ -32,7 +33,7 @@ const STANDARD: LinkOptions = {
   sendSecrets: false,
 };
 
-const split = (list: string) => list.split(/[\s,\uff0c]+/).filter((part) => part !== '');
+const split = (list: string) => itemsIn(list.replace(/\s/g, ','));
 
 const upper = <T extends string>(word: T) => word.toUpperCase() as Uppercase<T>;
 

@@ -7,7 +7,7 @@ import { protectionOf, useScope, useSession } from '../../app/session';
 import { FormDialog } from '../../components/FormDialog';
 import { InNamespace, ProtectedTag } from '../../components/NamespaceTag';
 import { useOpenAccess } from '../../components/OpenAccess';
-import { plain } from '../../components/text';
+import { plain, SEPARATORS } from '../../components/text';
 import { useTranslation, type Text } from '../../i18n';
 
 const COLORS: Record<Color, Text> = {
@@ -99,7 +99,7 @@ export function ProtectionDialog({ namespaceId, onClose }: Props) {
       >
         <Select
           mode="tags"
-          tokenSeparators={[',']}
+          tokenSeparators={SEPARATORS}
           onChange={setExempt}
           options={roles.map((role) => ({ value: role, label: plain(role) }))}
         />

@@ -1,14 +1,28 @@
 import type { RecentChange } from '../../api/overview';
 import { explain } from '../../components/Failure';
 import { Name } from '../../components/Name';
-import { configPath, servicePath } from '../../components/paths';
+import { configPath, pathIn, servicePath } from '../../components/paths';
 import { plain } from '../../components/text';
 import { Time } from '../../components/Time';
 import { useRecent } from '../../components/useRecent';
 import { useTranslation, type Text } from '../../i18n';
 import { Panel } from './Panel';
 
-function actionOf({ operation, isGray }: RecentChange): Text {
+const STORED = {
+  mcp: { tab: 'mcp', text: 'MCP server changed' },
+  agent: { tab: 'agents', text: 'Agent changed' },
+  skill: { tab: 'skills', text: 'Skill changed' },
+  prompt: { tab: 'prompts', text: 'Prompt changed' },
+} as const;
+
+function pathOf(change: RecentChange): string {
+  if (!change.stores) return `${configPath(change)}&tab=history`;
+  const query = new URLSearchParams({ tab: STORED[change.stores.kind].tab, name: change.stores.name });
+  return `${pathIn('/ai', change.namespaceId)}&${query.toString()}`;
+}
+
+function actionOf({ operation, isGray, stores }: RecentChange): Text {
+  if (stores) return STORED[stores.kind].text;
   if (isGray) return operation === 'DELETE' ? 'Gray release was ended' : 'Gray release was published';
   return ({ INSERT: 'Created', UPDATE: 'Changed', DELETE: 'Deleted' } as const)[operation];
 }
@@ -18,13 +32,13 @@ export function RecentChanges() {
   const { t } = useTranslation();
   const { data, error } = useRecent();
   return (
-    <Panel title={t('Recent changes')}>
+    <Panel title={t('Recent changes in all namespaces')}>
       {error && <p className="problem">{explain(error, t)}</p>}
       {data?.configs.length === 0 && <p className="muted">{t('The history has no changes.')}</p>}
       <ul className="nodes">
         {data?.configs.map((one) => (
           <li key={one.id}>
-            <Name text={one.dataId} to={`${configPath(one)}&tab=history`} />
+            <Name text={one.stores?.name ?? one.dataId} to={pathOf(one)} />
             <span className="note">
               {plain(
                 [one.namespaceId, t(actionOf(one)), t.user(one.user)].filter(Boolean).join(' · '),

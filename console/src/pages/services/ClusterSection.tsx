@@ -189,13 +189,6 @@ export function ClusterSection({ place, cluster, filter }: Props) {
           </span>
         )}
       </header>
-      {instances.data?.pageItems.some((one) => one.override?.enabled === false) && (
-        <div className="card-body note">
-          {t(
-            'Spring Cloud LoadBalancer caches its list of instances. By default, it may call an instance for 35 seconds after you switch the instance off.',
-          )}
-        </div>
-      )}
       <DataTable<Instance>
         query={instances}
         paging={paging}
@@ -287,6 +280,14 @@ export function ClusterSection({ place, cluster, filter }: Props) {
           },
         ]}
       />
+      {/* The hint stands below the table, so that the switches do not move when it appears. */}
+      {instances.data?.pageItems.some((one) => one.override?.enabled === false) && (
+        <div className="card-body note">
+          {t(
+            'Spring Cloud LoadBalancer caches its list of instances. By default, it may call an instance for 35 seconds after you switch the instance off.',
+          )}
+        </div>
+      )}
       {edited && <InstanceDialog place={place} instance={edited} onClose={() => setEdited(null)} />}
       {isChecking && (
         <HealthCheckDialog place={place} cluster={cluster} onClose={() => setChecking(false)} />

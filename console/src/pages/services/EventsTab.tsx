@@ -116,7 +116,9 @@ export function EventsTab({ place }: { place: ServiceKey }) {
 
 function Reason({ reason }: { reason: EventReason }) {
   const { t } = useTranslation();
-  const client = reason.type === 'REQUEST' ? [reason.app, reason.agent, reason.connection] : [];
+  const brief = (agent: string) => (agent.startsWith('Mozilla/') ? t('Web browser') : agent);
+  const client =
+    reason.type === 'REQUEST' ? [reason.app, brief(reason.agent), reason.connection] : [];
   return (
     <>
       {plain(reasonInWords(reason, t))}

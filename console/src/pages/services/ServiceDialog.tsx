@@ -4,6 +4,7 @@ import type { ServiceDetail } from '../../api/types';
 import { useScope } from '../../app/session';
 import { FormDialog } from '../../components/FormDialog';
 import { fromRows, MetadataEditor, toRows, type Row } from '../../components/Metadata';
+import { nameRule } from '../../components/nameRules';
 import { InNamespace } from '../../components/NamespaceTag';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
@@ -60,10 +61,10 @@ export function ServiceDialog({ service, onClose }: Props) {
     >
       {!service && (
         <>
-          <Form.Item name="serviceName" label={t('Service')} rules={[{ required: true }]}>
+          <Form.Item name="serviceName" label={t('Service')} rules={[{ required: true }, nameRule('service', t)]}>
             <Input autoFocus />
           </Form.Item>
-          <Form.Item name="groupName" label={t('Group')} rules={[{ required: true }]}>
+          <Form.Item name="groupName" label={t('Group')} rules={[{ required: true }, nameRule('serviceGroup', t)]}>
             <Input />
           </Form.Item>
           <Form.Item

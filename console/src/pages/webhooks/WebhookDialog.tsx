@@ -74,7 +74,7 @@ export function WebhookDialog({ old, onClose }: { old: Webhook | null; onClose: 
           </Form.Item>
         </Col>
         <Col flex="1 1 140px">
-          <Form.Item name="language" label={t('Language of messages')}>
+          <Form.Item name="language" label={t('Language')}>
             <Select
               options={[
                 { value: 'EN', label: catalogueOf('en').name },

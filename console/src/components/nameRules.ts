@@ -1,0 +1,38 @@
+import type { RuleObject } from 'antd/es/form';
+import type { Text, Translate } from '../i18n';
+
+/** The server's rules for names. The console checks them too, to show a mistake at its field. */
+const RULES = {
+  config: [/^[\p{L}\p{Nd}_.:-]*$/u, 'Use only letters, digits and the characters - _ . :'],
+  service: [/^[^\s\u4e00-\u9fa5]*$/, 'Use no spaces and no Chinese characters.'],
+  serviceGroup: [/^[\w.:@-]*$/, 'Use only A to Z, a to z, digits and the characters - _ . : @'],
+  namespace: [/^[\w-]*$/, 'Use only A to Z, a to z, digits and the characters - _'],
+  token: [
+    /^([A-Za-z\d][\w.-]{0,63})?$/,
+    'Use at most 64 of A to Z, a to z, digits and the characters - _ . Begin with a letter or a digit.',
+  ],
+  prompt: [
+    /^(?!.*\.\.)([\p{L}\p{Nd}][\p{L}\p{Nd}_.-]{0,63})?$/u,
+    'Use at most 64 letters, digits, - _ and single dots. Begin with a letter or a digit.',
+  ],
+  version: [/^((\d{1,9}\.\d{1,9}\.|v)\d{1,9})?$/, 'Use a version such as 1.2.3 or v2.'],
+} satisfies Record<string, [RegExp, Text]>;
+
+export type NameKind = keyof typeof RULES;
+
+/** Returns what is wrong with a name, or undefined if it is valid or empty. */
+export function nameProblem(kind: NameKind, name: string, t: Translate): string | undefined {
+  const [pattern, text] = RULES[kind];
+  return pattern.test(name.trim()) ? undefined : t(text);
+}
+
+export const nameRule = (kind: NameKind, t: Translate): RuleObject => ({
+  validator: (_, name: string | undefined) => {
+    const problem = nameProblem(kind, name ?? '', t);
+    return problem === undefined ? Promise.resolve() : Promise.reject(new Error(problem));
+  },
+});
+
+/** Returns the properties with which a `Form.Item` without a name shows a problem. */
+export const errorOf = (problem: string | undefined) =>
+  problem === undefined ? {} : ({ validateStatus: 'error', help: problem } as const);

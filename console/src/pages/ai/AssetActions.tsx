@@ -1,0 +1,144 @@
+import { App, AutoComplete, Button, Flex, Form } from 'antd';
+import { useState } from 'react';
+import {
+  changeStatus,
+  deleteAsset,
+  moveLabel,
+  readPrompt,
+  setScope,
+  type Asset,
+  type AssetKey,
+  type AssetVersion,
+  type PromptDetail,
+} from '../../api/assets';
+import { explain } from '../../components/Failure';
+import { FormDialog } from '../../components/FormDialog';
+import { nameRule } from '../../components/nameRules';
+import { InNamespace } from '../../components/NamespaceTag';
+import { plain } from '../../components/text';
+import { useAction } from '../../components/useAction';
+import { useConfirm } from '../../components/useConfirm';
+import { useTranslation } from '../../i18n';
+import { PromptDialog } from './PromptDialog';
+import { useWriteAccess } from './useWriteAccess';
+
+interface Props {
+  place: AssetKey;
+  asset: Asset;
+  shown: AssetVersion;
+}
+
+/** The buttons that change a skill or a prompt, and its selected version. */
+export function AssetActions({ place, asset, shown: { version, status } }: Props) {
+  const { t } = useTranslation();
+  const { message } = App.useApp();
+  const run = useAction();
+  const confirm = useConfirm();
+  const [base, setBase] = useState<PromptDetail>();
+  const [isLabelling, setLabelling] = useState(false);
+  if (useWriteAccess(place.kind) !== 'allowed') return null;
+
+  const names = { name: plain(place.name), version: plain(version) };
+  const isPublic = asset.switches?.scope === 'PUBLIC';
+  const edit = () =>
+    readPrompt(place, version).then(setBase, (error: unknown) => void message.error(explain(error, t)));
+  const publish = () =>
+    confirm({
+      title: t('Publish version {version} of {name}?', names),
+      effect: t('It becomes the latest version, and can no longer be changed.'),
+      button: 'Publish',
+      done: 'Published',
+      isDangerous: false,
+      change: () => changeStatus(place, 'submit', version),
+    });
+  const takeOffline = () =>
+    confirm({
+      title: t('Take version {version} of {name} offline?', names),
+      effect: t(
+        'Clients can no longer get this version, also not by a label. If it is the latest version, the highest online version takes its place.',
+      ),
+      button: 'Take offline',
+      done: 'Saved',
+      change: () => changeStatus(place, 'offline', version),
+    });
+  const makePublic = () =>
+    confirm({
+      title: t('Make {name} public?', names),
+      effect: t('If the public index is on, anybody can download the latest version without a login.'),
+      button: 'Make public',
+      done: 'Saved',
+      change: () => setScope(place, 'PUBLIC'),
+    });
+  const remove = (part: '/draft' | '') =>
+    confirm({
+      title: t(part ? 'Delete version {version} of {name}?' : 'Delete {name} with all its versions?', names),
+      effect: part ? '' : t('Clients that synchronize it may delete their copies.'),
+      button: 'Delete',
+      done: 'Deleted',
+      change: () => deleteAsset(place, part),
+    });
+  const save = (change: () => Promise<unknown>) => () => void run(change, 'Saved');
+
+  return (
+    <Flex gap="small" wrap>
+      {status === 'draft' && (
+        <Button type="primary" onClick={publish}>
+          {t('Publish')}
+        </Button>
+      )}
+      {place.kind === 'prompts' && <Button onClick={() => void edit()}>{t('Edit')}</Button>}
+      {status === 'online' && (
+        <>
+          <Button onClick={() => setLabelling(true)}>{t('Move a label here')}</Button>
+          <Button onClick={takeOffline}>{t('Take offline')}</Button>
+        </>
+      )}
+      {status === 'offline' && (
+        <Button onClick={save(() => changeStatus(place, 'online', version))}>{t('Put online')}</Button>
+      )}
+      {asset.switches?.enable === false && (
+        <Button onClick={save(() => changeStatus(place, 'online'))}>{t('Put the skill online')}</Button>
+      )}
+      {asset.switches && (
+        <Button onClick={isPublic ? save(() => setScope(place, 'PRIVATE')) : makePublic}>
+          {isPublic ? t('Make private') : t('Make public')}
+        </Button>
+      )}
+      {status === 'draft' && (
+        <Button danger onClick={() => remove('/draft')}>
+          {t('Delete this version')}
+        </Button>
+      )}
+      <Button danger onClick={() => remove('')}>
+        {t('Delete all versions')}
+      </Button>
+      {base && (
+        <PromptDialog base={{ ...base, description: asset.description }} onClose={() => setBase(undefined)} />
+      )}
+      {isLabelling && (
+        <FormDialog<{ label: string }>
+          title={<InNamespace>{t('Move a label to version {version} of {name}', names)}</InNamespace>}
+          button="Save"
+          done="Saved"
+          change={({ label }) => moveLabel(place, label, version)}
+          onClose={() => setLabelling(false)}
+        >
+          <Form.Item
+            name="label"
+            label={t('Label')}
+            extra={t('Clients that ask for this label get this version. Without a label, they ask for latest.')}
+            rules={[{ required: true }, nameRule('config', t)]}
+          >
+            <AutoComplete
+              autoFocus
+              options={Object.entries(asset.labels).map(([value, now]) => ({
+                value,
+                label: plain(`${value} (${now})`),
+              }))}
+            />
+          </Form.Item>
+        </FormDialog>
+      )}
+    </Flex>
+  );
+}

@@ -1,0 +1,92 @@
+import { Checkbox, Form, Input } from 'antd';
+import { changeStatus, draftPrompt, listAssets, type PromptDetail } from '../../api/assets';
+import { useScope } from '../../app/session';
+import { FormDialog } from '../../components/FormDialog';
+import { nameRule } from '../../components/nameRules';
+import { InNamespace } from '../../components/NamespaceTag';
+import { plain } from '../../components/text';
+import { useTranslation } from '../../i18n';
+import './ai.css';
+import { JsonField, RequiredText } from './fields';
+
+interface Values {
+  promptKey: string;
+  version: string;
+  description: string;
+  template: string;
+  variables: string;
+  commitMsg: string;
+  publishes: boolean;
+}
+
+interface Props {
+  /** The version to start from; absent for a new prompt. */
+  base?: PromptDetail & { description: string };
+  onClose: () => void;
+}
+
+/** Creates a prompt, edits its draft, or makes a new version from a published version. */
+export function PromptDialog({ base, onClose }: Props) {
+  const { t } = useTranslation();
+  const { namespaceId } = useScope();
+  const isDraft = base?.status === 'draft';
+  const save = async ({ publishes, ...values }: Values) => {
+    const version = await draftPrompt({ ...values, namespaceId }, isDraft);
+    const place = { kind: 'prompts', namespaceId, name: values.promptKey } as const;
+    if (publishes) await changeStatus(place, 'submit', version);
+  };
+  const requireNew = async (_: unknown, name = '') => {
+    const { pageItems } = await listAssets('prompts', { namespaceId, name, pageNo: 1, pageSize: 1000 });
+    if (pageItems.some((one) => one.name === name.trim())) {
+      throw new Error(t('This prompt exists already. Edit it in the list.'));
+    }
+  };
+  const title = base
+    ? t(isDraft ? 'Edit version {version}' : 'New version based on {version}', {
+        version: plain(base.version),
+      })
+    : t('New prompt');
+  return (
+    <FormDialog<Values>
+      title={<InNamespace>{title}</InNamespace>}
+      width={720}
+      button="Save"
+      done="Saved"
+      initialValues={{
+        promptKey: base?.promptKey,
+        description: base?.description,
+        template: base?.template,
+        variables: base?.variables.length ? JSON.stringify(base.variables, null, 2) : '',
+        ...(isDraft && { version: base.version, commitMsg: base.commitMsg }),
+      }}
+      change={save}
+      onClose={onClose}
+    >
+      <div className="ai-row">
+        <RequiredText
+          name="promptKey"
+          label={t('Name')}
+          autoFocus={!base}
+          readOnly={!!base}
+          rules={base ? [] : [nameRule('prompt', t), { validator: requireNew }]}
+        />
+        <Form.Item name="version" label={t('Version')} rules={[nameRule('version', t)]}>
+          <Input placeholder={t('The next number')} />
+        </Form.Item>
+      </div>
+      <Form.Item name="description" label={t('Description')}>
+        <Input />
+      </Form.Item>
+      <Form.Item name="template" label={t('Template')} rules={[{ required: true, whitespace: true }]}>
+        <Input.TextArea className="ai-json" autoFocus={!!base} />
+      </Form.Item>
+      <JsonField name="variables" label={t('Variables')} example={[{ name: 'city', defaultValue: 'Hangzhou' }]} />
+      <Form.Item name="commitMsg" label={t('What has changed')}>
+        <Input />
+      </Form.Item>
+      <Form.Item name="publishes" valuePropName="checked">
+        <Checkbox>{t('Publish it as the latest version, instead of keeping it as a draft')}</Checkbox>
+      </Form.Item>
+    </FormDialog>
+  );
+}

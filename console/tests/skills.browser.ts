@@ -1,0 +1,76 @@
+import { crc32 } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { findBarriers, screenshot } from './browser';
+import { answer, button, call, createNamespace, dialog, WAIT, withBrowser } from './shared';
+
+const open = withBrowser();
+
+const namespaceId = 'skills';
+const MARKUP = '<img src=x onerror=alert(1)>';
+
+/** Returns a ZIP file without compression. */
+function zipOf(files: Record<string, string>): Buffer {
+  const words = (...values: number[]) => Buffer.from(new Uint32Array(values).buffer);
+  const local: Buffer[] = [];
+  const central: Buffer[] = [];
+  for (const [path, text] of Object.entries(files)) {
+    const [name, content] = [Buffer.from(path), Buffer.from(text)];
+    const head = Buffer.concat([
+      Buffer.alloc(10),
+      words(crc32(content), content.length, content.length, name.length),
+    ]);
+    const offset = Buffer.concat(local).length;
+    local.push(words(0x04034b50), head, name, content);
+    central.push(words(0x02014b50), Buffer.alloc(2), head, Buffer.alloc(10), words(offset), name);
+  }
+  const [entries, directory] = [Buffer.concat(local), Buffer.concat(central)];
+  const counts = Object.keys(files).length * 0x10001;
+  const end = words(0x06054b50, 0, counts, directory.length, entries.length);
+  return Buffer.concat([entries, directory, end, Buffer.alloc(2)]);
+}
+
+test('uploads a skill, shows its files as text, and publishes it', async () => {
+  await createNamespace(namespaceId);
+  const page = await open(`ai?namespaceId=${namespaceId}&tab=skills`);
+  await button(page, 'Upload a skill').click();
+  const buffer = zipOf({ 'SKILL.md': '---\nname: pdf\ndescription: Fills forms\n---\n', 'a/b.md': MARKUP });
+  await page.locator('input[type=file]').setInputFiles({ name: 'pdf.zip', mimeType: 'application/zip', buffer });
+  await answer(page, 'Upload');
+  await page.getByText('Fills forms').click();
+  await page.getByText('Draft', { exact: true }).waitFor();
+  await page.getByLabel('File', { exact: true }).click();
+  await page.getByTitle('a/b.md').click();
+  await page.getByText(MARKUP).waitFor();
+
+  await button(page, 'Publish').click();
+  await answer(page, 'Publish');
+  await page.locator('.offer').getByText('latest', { exact: true }).waitFor();
+  await dialog(page).waitFor({ state: 'hidden' });
+  await screenshot(page, 'skills');
+  expect(await findBarriers(page, 'main')).toEqual([]);
+});
+
+test('edits a prompt as a new version, and moves a label back', async () => {
+  const served = () => call('GET', 'v3/client/ai/prompt', { namespaceId, promptKey: '问候' });
+  const page = await open(`ai?namespaceId=${namespaceId}&tab=prompts`);
+  const save = async (template: string) => {
+    await dialog(page).getByLabel('Template').fill(template);
+    await dialog(page).getByLabel('Publish it as the latest version').check();
+    await answer(page, 'Save');
+    await dialog(page).waitFor({ state: 'hidden' });
+  };
+  await button(page, 'New prompt').click();
+  await dialog(page).getByLabel('Name').fill('问候');
+  await save('first');
+  await page.getByText('问候').click();
+  await button(page, 'Edit').click();
+  await save('second');
+  expect(await served()).toContain('second');
+
+  await page.locator('.offer').getByText('0.0.1', { exact: true }).click();
+  await button(page, 'Move a label here').click();
+  await dialog(page).getByRole('combobox').fill('latest');
+  await page.getByTitle('latest (0.0.2)').click();
+  await answer(page, 'Save');
+  await expect.poll(served, WAIT).toContain('first');
+});
