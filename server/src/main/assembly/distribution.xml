@@ -67,7 +67,7 @@
             <directory>../deploy</directory>
             <outputDirectory>deploy</outputDirectory>
             <excludes>
-                <exclude>README.md</exclude>
+                <exclude>README*.md</exclude>
                 <!-- the secrets of a local Compose project -->
                 <exclude>**/.env</exclude>
             </excludes>
@@ -91,6 +91,10 @@
     <files>
         <file>
             <source>../deploy/README.md</source>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
+            <source>../deploy/README.zh-CN.md</source>
             <fileMode>0644</fileMode>
         </file>
     </files>

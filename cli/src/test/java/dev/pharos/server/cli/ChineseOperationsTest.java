@@ -102,9 +102,9 @@ final class ChineseOperationsTest {
             other.publish("", "g", "a.yaml", "a: 1");
 
             assertThat(run("link status"))
-                    .containsExactly("本集群还没有链接；可用 pharos link add NAME --to HOST:PORT 添加");
+                    .containsExactly("本集群还没有同步任务；可用 pharos link add NAME --to HOST:PORT 添加");
             assertThat(run("link add old --protocol http --to", other.base()))
-                    .contains("链接将从 old 复制到本集群：0 个服务的 0 个实例，以及 1 个配置", " 配置 public/g/a.yaml");
+                    .contains("同步任务将从 old 复制到本集群：0 个服务的 0 个实例，以及 1 个配置", " 配置 public/g/a.yaml");
             assertThat(run("migrate compare --nacos", other.base())).contains("共 1 个配置，1 处差异");
             assertThat(run("migrate compare --json --nacos", other.base()))
                     .singleElement()
@@ -123,7 +123,7 @@ final class ChineseOperationsTest {
     void showsTheStatusOfALink(@TempDir Path otherFolder) throws Exception {
         try (CliNode other = new CliNode(otherFolder)) {
             assertThat(run("link add old --apply --protocol http --to", other.base()))
-                    .containsExactly("已添加链接 old；可用 pharos link status 查看进度");
+                    .containsExactly("已添加同步任务 old；可用 pharos link status 查看进度");
             await().untilAsserted(
                             () ->
                                     assertThat(run("link status"))
@@ -131,7 +131,7 @@ final class ChineseOperationsTest {
                                                     "old：已同步",
                                                     " 实例 已从 old 复制 0 个，已向 old 复制 0 个（双向复制）",
                                                     " 配置 0 个两端一致（从 old 复制）"));
-            assertThat(run("link remove old")).contains("已移除链接 old 及其实例副本；已复制的配置会保留");
+            assertThat(run("link remove old")).contains("已移除同步任务 old 及其实例副本；已复制的配置会保留");
         }
     }
 

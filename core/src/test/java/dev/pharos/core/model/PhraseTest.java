@@ -75,7 +75,7 @@ final class PhraseTest {
     void translatesOnlyTheUserNamesOfPharos() {
         assertThat(BuiltInUsers.describe("(operator)"))
                 .isEqualTo(new Phrase("(operator)", "（本机运维）"));
-        assertThat(BuiltInUsers.describe("link old")).isEqualTo(new Phrase("link old", "链接 old"));
+        assertThat(BuiltInUsers.describe("link old")).isEqualTo(new Phrase("link old", "同步任务 old"));
         assertThat(BuiltInUsers.describe("linker")).isEqualTo(Phrase.of("linker"));
     }
 
