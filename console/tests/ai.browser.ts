@@ -206,7 +206,7 @@ test('creates an MCP server and an agent, and hides their configurations', async
   await page.goto(`${url}#/configs?namespaceId=ai-new`);
   await page.getByRole('link', { name: 'mine' }).waitFor();
   expect(await page.locator('.ant-table-row').count()).toBe(1);
-  await page.getByLabel('MCP servers and agents (5)').click();
+  await page.getByLabel('skills and prompts (5)').click();
   await page.getByRole('link', { name: 'pilot-1.0.0' }).waitFor();
   await screenshot(page, 'configs-internal');
 });

@@ -9,8 +9,10 @@ import {
   createNamespace,
   data,
   dialog,
+  pathOf,
   publish,
   read,
+  url,
   WAIT,
   withBrowser,
 } from './shared';
@@ -44,6 +46,11 @@ test('a taken data ID is marked before publishing, and a full-width colon is nam
   await page.getByText('This data ID exists in the group already.').waitFor();
   expect(await button(page, 'Publish …').isDisabled()).toBe(true);
 
+  await page.goto(`${url}#/${pathOf(config)}`);
+  await append(page, 'b: 2');
+  expect(await button(page, 'Publish …').isEnabled()).toBe(true);
+
+  await page.goto(`${url}#/configs/edit?namespaceId=${namespaceId}`);
   await page.getByLabel('Data ID').fill('other.yaml');
   await append(page, 'url： jdbc\nuser: a');
   await button(page, 'Publish …').click();

@@ -217,7 +217,7 @@ test('the keyboard is enough', async () => {
 
   await open('configs');
   await page.getByRole('link', { name: 'shop.yaml' }).waitFor();
-  await tabTo(page, 'td button');
+  await tabTo(page, 'td .row-menu');
   await page.keyboard.press('Enter');
   await page.locator('[role=menuitem]:focus').waitFor();
   await page.keyboard.press('ArrowDown');

@@ -79,7 +79,7 @@ test('publishing names pending requests, applications and the listeners of a per
   const marked = await page.locator('.picks label:has(.ant-tag) code').allInnerTexts();
   await page.getByText(`till × ${marked.length}`).waitFor();
   await look(page, 'gray-preview');
-  await answer(page, 'Publish');
+  await answer(page, 'Start the gray release');
   await page.getByText('25% of all addresses').last().waitFor();
   for (const ip of ips) expect(await getsGray(config, ip), ip).toBe(marked.includes(ip));
 

@@ -188,7 +188,7 @@ test('a gray release by percentage is widened by a colleague, and promoted', asy
   await button(amy, 'Publish …').click();
   await amy.getByText('or a percentage').click();
   await answer(amy, '5%');
-  await answer(amy, 'Publish');
+  await answer(amy, 'Start the gray release');
 
   await sees(rob, '5% of all addresses');
   await button(rob, 'Widen …').click();

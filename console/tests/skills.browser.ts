@@ -70,7 +70,7 @@ test('edits a prompt as a new version, and moves a label back', async () => {
   await page.locator('.offer').getByText('0.0.1', { exact: true }).click();
   await button(page, 'Move a label here').click();
   await dialog(page).getByRole('combobox').fill('latest');
-  await page.getByTitle('latest (0.0.2)').click();
+  await page.getByTitle('latest (0.0.2)').last().click();
   await answer(page, 'Save');
   await expect.poll(served, WAIT).toContain('first');
 });

@@ -92,7 +92,7 @@ test('a gray release shows in the list, the editor and the dialogs', async () =>
   await answer(page, 'Start the gray release');
   await page.getByRole('tab', { name: 'Gray releases 1', selected: true }).waitFor();
   await page.getByRole('link', { name: 'Back' }).click();
-  await page.getByRole('row', { name: 'gray.txt Gray' }).getByRole('link').click();
+  await page.getByRole('row', { name: 'gray.txt Gray' }).locator('a.name').click();
   await page.getByText('A gray release gives these clients another content').waitFor();
 
   await append(page, ' hotfix');

@@ -219,7 +219,7 @@ export async function cloneConfigs(
     onProgress(done, configs.length);
     signal.throwIfAborted();
     if (policy === 'ABORT' && all.failData.length > 0) {
-      const reason = t('the import stopped before it reached this configuration');
+      const reason = t('cloning stopped before it reached this configuration');
       const left = configs
         .slice(done)
         .map(({ dataId, groupName }) => ({ dataId, group: groupName, reason, reasonZh: reason }));

@@ -8,7 +8,7 @@ import { joinStream } from './sharedStream';
  */
 const SUBJECTS = new Set(['services', 'configs', 'requests', 'cluster']);
 
-/** The first words of the keys of the lists that no event reports. */
+/** Queries whose key starts with one of these words are polled, because no event reports them. */
 const POLLED = new Set(['access']);
 const POLL_MILLIS = 5_000;
 

@@ -6,8 +6,8 @@ import { useTranslation } from '../i18n';
  * Dialog that is open while it is rendered. Its end gives the focus back to where it was, or to the
  * page if that element is gone, so that the keyboard goes on from there.
  *
- * Only the buttons at its foot discard typed text at once. Esc and the cross ask first, and a click
- * beside the dialog does nothing.
+ * The footer buttons close the dialog without asking. If the user has typed, Esc and the close
+ * button ask first. A click outside does nothing.
  */
 export function Dialog({ onCancel, ...props }: Omit<ModalProps, 'open'>) {
   const { t } = useTranslation();
@@ -43,7 +43,10 @@ export function Dialog({ onCancel, ...props }: Omit<ModalProps, 'open'>) {
       onCancel={cancel}
       modalRender={(content) => (
         // A radio button or a checkbox sends a plain Event.
-        <div onInput={({ nativeEvent }) => (hasTyped.current ||= nativeEvent instanceof InputEvent)}>
+        <div
+          onInput={({ nativeEvent }) => (hasTyped.current ||= nativeEvent instanceof InputEvent)}
+          onPaste={() => (hasTyped.current = true)}
+        >
           {content}
         </div>
       )}

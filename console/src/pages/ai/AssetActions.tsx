@@ -55,7 +55,7 @@ export function AssetActions({ place, asset, shown: { version, status } }: Props
     confirm({
       title: t('Take version {version} of {name} offline?', names),
       effect: t(
-        'Clients can no longer get this version, also not by a label. If it is the latest version, the highest online version takes its place.',
+        'Clients can no longer get this version, by number or by label. If it is the latest version, the highest online version takes its place.',
       ),
       button: 'Take offline',
       done: 'Saved',
@@ -113,7 +113,11 @@ export function AssetActions({ place, asset, shown: { version, status } }: Props
         {t('Delete all versions')}
       </Button>
       {base && (
-        <PromptDialog base={{ ...base, description: asset.description }} onClose={() => setBase(undefined)} />
+        <PromptDialog
+          base={{ ...base, description: asset.description }}
+          draft={asset.versions.find((one) => one.status === 'draft')?.version}
+          onClose={() => setBase(undefined)}
+        />
       )}
       {isLabelling && (
         <FormDialog<{ label: string }>

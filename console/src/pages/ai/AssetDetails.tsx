@@ -27,7 +27,7 @@ export function AssetDetails({ kind, name }: { kind: AssetKind; name: string }) 
     queryKey: ['configs', 'ai', place],
     queryFn: () => readAsset(place),
   });
-  if (error) return <Failure error={error} retry={() => void refetch()} />;
+  if (error && !asset) return <Failure error={error} retry={() => void refetch()} />;
   const shown = asset?.versions.find((one) => one.version === chosen) ?? asset?.versions[0];
   if (!asset || !shown) return <Skeleton title={false} />;
   const labels = Object.keys(asset.labels).filter((one) => asset.labels[one] === shown.version);

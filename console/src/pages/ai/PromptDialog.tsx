@@ -1,4 +1,5 @@
-import { Checkbox, Form, Input } from 'antd';
+import { Alert, Checkbox, Form, Input } from 'antd';
+import { useRef } from 'react';
 import { changeStatus, draftPrompt, listAssets, type PromptDetail } from '../../api/assets';
 import { useScope } from '../../app/session';
 import { FormDialog } from '../../components/FormDialog';
@@ -22,22 +23,27 @@ interface Values {
 interface Props {
   /** The version to start from; absent for a new prompt. */
   base?: PromptDetail & { description: string };
+  /** The number of the prompt's draft, which saving replaces. */
+  draft?: string | undefined;
   onClose: () => void;
 }
 
 /** Creates a prompt, edits its draft, or makes a new version from a published version. */
-export function PromptDialog({ base, onClose }: Props) {
+export function PromptDialog({ base, draft, onClose }: Props) {
   const { t } = useTranslation();
   const { namespaceId } = useScope();
   const isDraft = base?.status === 'draft';
+  // If publishing fails, the next attempt replaces the draft that this dialog has stored.
+  const hasStored = useRef(false);
   const save = async ({ publishes, ...values }: Values) => {
-    const version = await draftPrompt({ ...values, namespaceId }, isDraft);
+    const version = await draftPrompt({ ...values, namespaceId }, !!draft || hasStored.current);
+    hasStored.current = true;
     const place = { kind: 'prompts', namespaceId, name: values.promptKey } as const;
     if (publishes) await changeStatus(place, 'submit', version);
   };
   const requireNew = async (_: unknown, name = '') => {
     const { pageItems } = await listAssets('prompts', { namespaceId, name, pageNo: 1, pageSize: 1000 });
-    if (pageItems.some((one) => one.name === name.trim())) {
+    if (!hasStored.current && pageItems.some((one) => one.name === name.trim())) {
       throw new Error(t('This prompt exists already. Edit it in the list.'));
     }
   };
@@ -62,6 +68,13 @@ export function PromptDialog({ base, onClose }: Props) {
       change={save}
       onClose={onClose}
     >
+      {draft && !isDraft && (
+        <Alert
+          type="warning"
+          className="gap-below"
+          title={t('Saving replaces the draft {version}.', { version: plain(draft) })}
+        />
+      )}
       <div className="ai-row">
         <RequiredText
           name="promptKey"

@@ -6,18 +6,19 @@ import { needsApproval, useScope, useSession } from '../../app/session';
 const GROUPS: Record<Kind | AssetKind, string[]> = {
   mcp: ['mcp-server-versions', 'mcp-server', 'mcp-tools'],
   agents: ['agent', 'agent-version'],
-  skills: ['skill_*'],
-  prompts: ['nacos-ai-prompt', 'prompt__*'],
+  // A permission may cover a single skill or prompt, so the server decides.
+  skills: [],
+  prompts: [],
 };
 
 /** Returns whether the user may change the entries of one kind in the namespace. */
 export function useWriteAccess(kind: Kind | AssetKind): 'allowed' | 'protected' | 'denied' {
   const scope = useScope();
   const { namespaceId } = scope;
-  const { mayWrite } = useSession();
+  const { canWrite, mayWrite } = useSession();
   const hasPermission = GROUPS[kind].every((groupName) =>
     mayWrite(resourceOf('config', { namespaceId, groupName, name: '*' })),
   );
-  if (!hasPermission) return 'denied';
+  if (!canWrite || !hasPermission) return 'denied';
   return needsApproval(scope, namespaceId) ? 'protected' : 'allowed';
 }

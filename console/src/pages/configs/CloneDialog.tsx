@@ -11,6 +11,7 @@ import { NamespaceSelect } from '../../components/NamespaceSelect';
 import { InNamespace } from '../../components/NamespaceTag';
 import { DiffView } from '../../editor/DiffView';
 import { useTranslation } from '../../i18n';
+import { placeOf } from '../requests/places';
 import { useProposal } from '../requests/useProposal';
 import { editsOf, previewOf, readClones } from './clones';
 import { ImportPlan } from './ImportPlan';
@@ -38,14 +39,21 @@ export function CloneDialog({ configs, onClose }: Props) {
     dataId: dataId.trim() || one.dataId,
   }));
   const proposal = useProposal(namespaceId, targets);
-  const [groupProblem, idProblem] = [group, dataId].map((name) => nameProblem('config', name, t));
+  const hasTwins = new Set(targets.map(placeOf)).size < targets.length;
+  const groupProblem = hasTwins
+    ? t('Some of the configurations have the same data ID, so they need different groups.')
+    : nameProblem('config', group, t);
+  const idProblem =
+    only?.dataId.startsWith('cipher-') && !targets[0]?.dataId.startsWith('cipher-')
+      ? t('Keep the prefix cipher-, because the content is a secret.')
+      : nameProblem('config', dataId, t);
   const isOwnPlace =
     namespaceId === own &&
     configs.some((one, i) => one.groupName === targets[i]?.groupName && one.dataId === targets[i].dataId);
   const isValid = !isOwnPlace && !groupProblem && !idProblem;
   const { data, error, refetch } = useQuery({
     queryKey: ['clones', configs, targets],
-    queryFn: isValid ? () => readClones(configs, targets) : skipToken,
+    queryFn: isValid ? ({ signal }) => readClones(configs, targets, signal) : skipToken,
     gcTime: 0,
   });
   const [first] = data ?? [];
@@ -75,7 +83,7 @@ export function CloneDialog({ configs, onClose }: Props) {
           {isValid && !data && !error && <Spin />}
           {data && <ImportPlan preview={previewOf(data, policy)} />}
           {only && first?.there && (
-            <Masked dataId={[only.dataId, dataId].find((id) => id.startsWith('cipher-')) ?? ''}>
+            <Masked dataId={first.target.dataId}>
               <DiffView
                 before={first.there.content}
                 after={first.source.content}

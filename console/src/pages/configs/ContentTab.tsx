@@ -27,6 +27,8 @@ import { useFollow } from './useFollow';
 /** Code of the interface for a content that is no longer the one that was to be replaced. */
 const CONFLICT = 20005;
 
+const TAKEN = 'This data ID exists in the group already. Open it from the list.';
+
 /** `line` is the line that a search has found. `gray` says that a gray release is being prepared. */
 const INITIAL = { line: 0, gray: false };
 
@@ -90,7 +92,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
         if (!(error instanceof ApiError && error.coded?.code === 'conflict')) throw error;
         if (!isNew) await join();
         throw isNew
-          ? new Error(t('This data ID exists in the group already. Open it from the list.'))
+          ? new Error(t(TAKEN))
           : error;
       }
     });
@@ -102,7 +104,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
       if (!(error instanceof ApiError && error.code === CONFLICT)) {
         void message.error({ content: explain(error, t), duration: 6 });
       } else if (isNew) {
-        void message.error(t('This data ID exists in the group already. Open it from the list.'));
+        void message.error(t(TAKEN));
       } else {
         await join();
       }
@@ -135,8 +137,8 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
     queryFn: () => readConfig(key),
     enabled: isNew && isNamed && !isPublishing,
   });
-  const idProblem = taken.data
-    ? t('This data ID exists in the group already. Open it from the list.')
+  const idProblem = isNew && taken.data
+    ? t(TAKEN)
     : isNew ? nameProblem('config', key.dataId, t) : undefined;
   const canPublish = isNamed && isChanged && !idProblem && !groupProblem;
   const askPublish = () => {
@@ -154,7 +156,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
           className="gap-below"
           title={
             isReviewed
-              ? t('In this protected namespace, request the change first. Its gray release starts at the approved request.')
+              ? t('In this protected namespace, request the change first. After the approval, start the gray release from the change request.')
               : t('Edit the content for the gray release. You choose its clients in the next step.')
           }
         />

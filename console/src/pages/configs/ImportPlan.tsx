@@ -57,7 +57,7 @@ export function ImportPlan({ preview }: { preview: ImportPreview }) {
           type="warning"
           showIcon
           title={t(
-            'One exists already. To write the others, choose to keep or replace those that exist.',
+            'A configuration already exists in the target. To continue, choose whether to keep or replace existing configurations.',
           )}
         />
       )}

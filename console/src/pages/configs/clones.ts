@@ -11,10 +11,19 @@ export interface Clone {
   there: ConfigDetail | null;
 }
 
+const TYPING_MILLIS = 250;
+
 const keyOf = ({ namespaceId, groupName, dataId }: ConfigKey) => ({ namespaceId, groupName, dataId });
 
 /** Reads both sides. A source that has been deleted meanwhile is left out. */
-export async function readClones(sources: ConfigKey[], targets: ConfigKey[]): Promise<Clone[]> {
+export async function readClones(
+  sources: ConfigKey[],
+  targets: ConfigKey[],
+  signal: AbortSignal,
+): Promise<Clone[]> {
+  // Waits a moment, because the next keystroke changes the targets again.
+  await new Promise((resolve) => setTimeout(resolve, TYPING_MILLIS));
+  signal.throwIfAborted();
   const read = (keys: ConfigKey[]) => Promise.all(keys.map((key) => readConfig(keyOf(key))));
   const [found, existing] = await Promise.all([read(sources), read(targets)]);
   return targets.flatMap((target, i) => {

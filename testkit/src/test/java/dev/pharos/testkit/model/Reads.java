@@ -337,12 +337,10 @@ record Reads(Api api, Store store, Model model) {
                             .with("namespaceId", ReviewSteps.PROD)
                             .with("name", name)
                             .send();
-            assertThat(Zips.files(skill.bytes()))
-                    .as("skill %s", name)
-                    .isEqualTo(
-                            model.agents.contains(name)
-                                    ? FeatureSteps.filesOfSkill(name)
-                                    : Map.of());
+            skill.expect(model.agents.contains(name));
+            if (model.agents.contains(name)) {
+                assertThat(Zips.files(skill.bytes())).isEqualTo(FeatureSteps.filesOfSkill(name));
+            }
         }
     }
 

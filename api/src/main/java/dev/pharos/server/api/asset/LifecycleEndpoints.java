@@ -35,7 +35,7 @@ import java.util.function.UnaryOperator;
 record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String root, String noun)
         implements Endpoints {
     private static final Param<Boolean> MOVES_LATEST = text("updateLatestLabel").flag().or(true);
-    private static final Param<String> PUBLISHED = text("version").required();
+    private static final Param<String> REQUIRED_VERSION = text("version").required();
     private static final Param<String> LABEL = text("label").required();
     private static final Param<Boolean> IS_WHOLE =
             text("scope").about("skill means the whole skill, even with a version").is("skill");
@@ -55,7 +55,7 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
                         .answers(String.class, this::submit),
                 post(USER, "Makes a submitted version of a " + noun + " the latest version")
                         .at(paths(root + "/publish"))
-                        .takes(name, PUBLISHED, MOVES_LATEST)
+                        .takes(name, REQUIRED_VERSION, MOVES_LATEST)
                         .blocking(r -> change(r, asset -> publish(r, asset))),
                 post(USER, "Lets clients get a version of a " + noun + " again")
                         .at(paths(root + "/online"))
@@ -71,14 +71,15 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
                         .blocking(r -> change(r, asset -> asset.withLabels(r.get(LABELS)))),
                 put(USER, "Moves one label of a " + noun + " to an online version")
                         .at(paths(root + "/label"))
-                        .takes(name, LABEL, PUBLISHED)
+                        .takes(name, LABEL, REQUIRED_VERSION)
                         .confirms(
                                 r ->
                                         change(
                                                 r,
                                                 asset ->
                                                         asset.withLabel(
-                                                                r.get(LABEL), r.get(PUBLISHED)))),
+                                                                r.get(LABEL),
+                                                                r.get(REQUIRED_VERSION)))),
                 delete(USER, "Removes one label of a " + noun)
                         .at(paths(root + "/label"))
                         .takes(name, LABEL)
@@ -109,8 +110,8 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
     }
 
     /**
-     * Removes an asset. A version is refused, because its sender does not want to lose all
-     * versions.
+     * Removes all versions. Refuses a request that names a version, because the caller probably
+     * wants to remove only that version.
      */
     HttpResponse remove(Request request) {
         if (request.get(VERSION).isPresent()) {
@@ -135,9 +136,9 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
     }
 
     private static Asset publish(Request request, Asset asset) {
-        Asset online = asset.withStatus(request.get(PUBLISHED), Status.ONLINE);
+        Asset online = asset.withStatus(request.get(REQUIRED_VERSION), Status.ONLINE);
         return request.get(MOVES_LATEST)
-                ? online.withLabel(Asset.LATEST, request.get(PUBLISHED))
+                ? online.withLabel(Asset.LATEST, request.get(REQUIRED_VERSION))
                 : online;
     }
 

@@ -66,6 +66,9 @@ record SkillArchive(SkillHeader header, List<AssetFile> files) {
                             new Phrase("it is outside the skill's folder {folder}")
                                     .with("folder", folder));
                 }
+                if (packed.stream().anyMatch(other -> other.name().startsWith(file.name() + "/"))) {
+                    throw new PhrasedException(new Phrase("a file and a folder have this name"));
+                }
                 String path = file.name().substring(folder.length());
                 if (files.put(path, AssetFile.of(path, zip.unpack(file, UNPACKED_MAX_BYTES)))
                         != null) {

@@ -37,6 +37,7 @@ import dev.pharos.server.service.layout.AssetName.Kind;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.text.TextEncoding;
 import java.net.URLEncoder;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,7 +105,7 @@ public record SkillEndpoints(AssetService assets) implements Endpoints {
             return new SkillResource(
                     file.path().substring(slash + 1),
                     file.path().substring(0, Math.max(slash, 0)),
-                    text.orElse(file.stored()),
+                    text.orElseGet(() -> Base64.getEncoder().encodeToString(file.bytes())),
                     text.isPresent() ? Map.of() : Map.of("encoding", "base64"));
         }
     }

@@ -62,7 +62,7 @@ record SkillHeader(String name, String description, Optional<String> version) {
         }
     }
 
-    /** Returns the description of a stored skill. Nacos accepts front matter that is not YAML. */
+    /** Returns an empty description if the front matter is invalid, which Nacos allows. */
     static String descriptionOf(SkillFiles skill) {
         try {
             return of(skill.main()).description();

@@ -22,10 +22,8 @@ import dev.pharos.server.service.layout.AssetName.Kind;
 import dev.pharos.server.spi.Caller;
 import java.net.URLEncoder;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Serves the public skills to {@code npx skills add}, in the Agent Skills discovery format 0.2.0.
@@ -63,32 +61,26 @@ public record SkillIndexEndpoints(AssetService assets, boolean isOn) implements 
         if (!path.matches()) {
             throw FaultException.notFound(new Phrase("file"), request.get(PATH));
         }
-        Optional<String> wanted = Optional.ofNullable(path.group(2));
         Caller caller = request.caller();
-        Stream<AssetName> names =
-                assets
-                        .list(
-                                caller,
-                                Kind.SKILL,
-                                Namespace.of(path.group(1)),
-                                name -> wanted.orElse(name).equals(name))
-                        .stream()
-                        .filter(one -> one.asset().isPublic())
-                        .map(AssetService.Entry::name);
-        if (wanted.isPresent()) {
-            AssetName name =
-                    names.findFirst()
-                            .orElseThrow(
-                                    () ->
-                                            FaultException.notFound(
-                                                    new Phrase("skill"), wanted.get()));
+        Namespace namespace = Namespace.of(path.group(1));
+        if (path.group(2) != null) {
+            var name = new AssetName(Kind.SKILL, namespace, path.group(2));
+            if (!assets.get(caller, name).asset().isPublic()) {
+                throw FaultException.notFound(new Phrase("skill"), name.name());
+            }
             return HttpResponse.of(
                     200,
                     "application/zip",
                     SkillArchive.write("", assets.skill(caller, name, Selector.LATEST)));
         }
         List<Listed> skills =
-                names.map(name -> listed(name.name(), assets.skill(caller, name, Selector.LATEST)))
+                assets.list(caller, Kind.SKILL, namespace, _ -> true).stream()
+                        .filter(one -> one.asset().isPublic())
+                        .map(
+                                one ->
+                                        listed(
+                                                one.name().name(),
+                                                assets.skill(caller, one.name(), Selector.LATEST)))
                         .toList();
         return HttpResponse.json(
                 200,

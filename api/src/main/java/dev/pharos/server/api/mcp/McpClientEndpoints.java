@@ -40,9 +40,6 @@ public record McpClientEndpoints(McpService servers) implements Endpoints {
                     text("port").integer().required(),
                     (ip, port) -> new Instance.Address(ip, port, Instance.DEFAULT_CLUSTER));
 
-    /** The AI features that this node serves over HTTP, by the names of Nacos 3.3. */
-    private static final List<String> SERVED = List.of("mcp", "skill", "prompt");
-
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
@@ -107,9 +104,13 @@ public record McpClientEndpoints(McpService servers) implements Endpoints {
     }
 
     private static HttpResponse capabilities() {
-        List<String> all = List.of("radV1", "mcp", "skill", "prompt", "agentSpec");
         Consumer<JsonWriter> flags =
-                json -> all.forEach(name -> json.flag(name, SERVED.contains(name)));
+                json ->
+                        json.flag("radV1", false)
+                                .flag("mcp", true)
+                                .flag("skill", true)
+                                .flag("prompt", true)
+                                .flag("agentSpec", false);
         return Results.object(
                 json -> json.number("schemaVersion", 1).object("capabilities", flags));
     }

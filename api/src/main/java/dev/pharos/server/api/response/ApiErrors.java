@@ -74,7 +74,11 @@ public enum ApiErrors implements ErrorResponder {
         return switch (this) {
             case NAMING_V1 -> Responses.acceptedText(call, status, reason);
             case AUTH_V1, OTHER_V1 -> HttpResponse.text(status, reason);
-            case ENVELOPE -> Results.refusal(status, code, reason);
+            // nacos-cli shows only the message of a refusal.
+            case ENVELOPE ->
+                    call.path().contains("/ai/skills")
+                            ? Results.of(status, code, reason, json -> json.text("data", reason))
+                            : Results.refusal(status, code, reason);
         };
     }
 

@@ -9,6 +9,7 @@ import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -65,6 +66,16 @@ public record StoredConfigs(OpsClient ops) {
         return response.isSuccess() && response.body().isEmpty()
                 ? Optional.empty()
                 : Optional.of(ops.node().object(response));
+    }
+
+    /**
+     * Works like {@link #all}, without skills and prompts. An old folder would undo their versions.
+     */
+    public SortedMap<ConfigKey, ConfigContent> allForFolder(Namespace namespace, Progress progress)
+            throws IOException {
+        SortedMap<ConfigKey, ConfigContent> all = all(namespace, progress);
+        all.keySet().removeIf(AssetName::isPart);
+        return all;
     }
 
     /**

@@ -75,7 +75,7 @@ final class ConfigPullCli implements Callable<Integer> {
         OpsClient ops = command.ops();
         Progress progress = command.progress();
         SortedMap<ConfigKey, ConfigContent> stored =
-                new StoredConfigs(ops).all(folder.namespace(), progress);
+                new StoredConfigs(ops).allForFolder(folder.namespace(), progress);
         FolderPull pull = FolderPull.plan(folder, stored);
         if (prunes && !pull.stale().isEmpty() && folder.index().namespace().isEmpty()) {
             throw new PhrasedException(

@@ -105,7 +105,7 @@ final class ConfigSyncCli implements Callable<Integer> {
 
         Progress progress = command.progress();
         SortedMap<ConfigKey, ConfigContent> stored =
-                new StoredConfigs(command.ops()).all(folder.namespace(), progress);
+                new StoredConfigs(command.ops()).allForFolder(folder.namespace(), progress);
         Namespace target = folder.namespace();
         Namespace origin = folder.index().namespace().orElse(target);
         if (!origin.equals(target)) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -73,6 +74,7 @@ final class SkillEndpointsTest {
                         " \r\n",
                         "=",
                         "test",
+                        "pharos-base64:AAAA",
                         "a\0b",
                         "\u00ef\u00bb\u00bfx\r\n",
                         "\u00d6\u00d0");
@@ -125,8 +127,8 @@ final class SkillEndpointsTest {
                         "(expected: at most 6291456)",
                         Map.of("SKILL.md", MAIN, "a/../../b", "x"),
                         "a path inside the skill",
-                        Map.of("SKILL.md", MAIN, "C:/b", "x"),
-                        "a path inside the skill",
+                        Map.of("SKILL.md", MAIN, "a", "x", "a/b", "x"),
+                        "a file and a folder",
                         Map.of("a/SKILL.md", MAIN, "b/SKILL.md", MAIN),
                         "outside the skill's folder",
                         Map.of("skill.txt", MAIN),
@@ -140,7 +142,9 @@ final class SkillEndpointsTest {
                         Map.of("SKILL.md", MAIN.replace("pdf", "../pdf")),
                         "single dots");
         for (var cause : causes.entrySet()) {
-            assertThat(upload("", cause.getKey())).startsWith("400 ").contains(cause.getValue());
+            assertThat(upload("", cause.getKey()))
+                    .startsWith("400 ")
+                    .containsPattern("\"message\":\"[^\"]*" + Pattern.quote(cause.getValue()));
         }
         assertThat(node.answer("GET", "/v3/admin/cs/config/list", "")).contains("\"totalCount\":0");
     }

@@ -213,10 +213,9 @@ public record Asset(Details details, Map<String, String> labels, List<Version> v
     public Asset withLabels(Map<String, String> all) {
         Asset changed = this;
         for (String label : labels.keySet()) {
-            changed =
-                    label.equals(LATEST) || all.containsKey(label)
-                            ? changed
-                            : changed.withoutLabel(label);
+            if (!label.equals(LATEST) && !all.containsKey(label)) {
+                changed = changed.withoutLabel(label);
+            }
         }
         for (Map.Entry<String, String> label : all.entrySet()) {
             changed = changed.withLabel(label.getKey(), label.getValue());

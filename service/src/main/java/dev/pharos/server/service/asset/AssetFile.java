@@ -1,12 +1,9 @@
 package dev.pharos.server.service.asset;
 
-import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.text.TextEncoding;
 import java.util.Base64;
-import java.util.Collections;
-import java.util.List;
 import java.util.regex.Pattern;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -15,23 +12,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * A file of a version, in the form in which a configuration stores it.
  *
  * <p>In Nacos, only the name of a file says whether its content is Base64. Pharos follows the name
- * where it can, and also records the encoding in a tag. So any bytes come back unchanged.
+ * where it can, and otherwise puts a prefix before the Base64 text. So any bytes come back
+ * unchanged.
  *
  * @param path the path below the folder of the skill. A path that could leave this folder throws an
  *     {@code Invalid} fault.
  * @param stored the content of the configuration
  */
-public record AssetFile(String path, String stored, boolean isBase64) {
-    private static final String TEXT_TAG = "pharos.encoding=text";
-    private static final String BASE64_TAG = "pharos.encoding=base64";
-
-    /** Stands for an empty file, because a configuration cannot be blank. */
-    private static final String EMPTY = "=";
+public record AssetFile(String path, String stored) {
+    private static final String PREFIX = "pharos-base64:";
 
     /** Common names of files that every release of Nacos stores as text. */
     private static final Pattern TEXT_NAME =
             Pattern.compile(
                     "(?i).*\\.(md|txt|json|ya?ml|toml|xml|html|css|js|ts|py|sh|java|go|sql)");
+
+    /** PostgreSQL cannot store a zero byte, and JSON needs six bytes for a control character. */
+    private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x08\\x0b\\x0e-\\x1f]");
 
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]*+={0,2}");
 
@@ -54,50 +51,31 @@ public record AssetFile(String path, String stored, boolean isBase64) {
         return path;
     }
 
-    /** Encodes the bytes of a file. PostgreSQL cannot store a zero byte in a text. */
+    /** Encodes a file. A blank text needs the prefix, because a configuration cannot be blank. */
     public static AssetFile of(String path, byte[] bytes) {
-        return TextEncoding.utf8(bytes)
-                .filter(
-                        text ->
-                                TEXT_NAME.matcher(path).matches()
-                                        && !text.isBlank()
-                                        && text.indexOf(0) < 0)
-                .map(text -> new AssetFile(path, text, false))
-                .orElseGet(
-                        () ->
-                                new AssetFile(
-                                        path,
-                                        bytes.length == 0
-                                                ? EMPTY
-                                                : Base64.getEncoder().encodeToString(bytes),
-                                        true));
+        String base64 = Base64.getEncoder().encodeToString(bytes);
+        if (!TEXT_NAME.matcher(path).matches() && bytes.length > 0) {
+            return new AssetFile(path, base64);
+        }
+        return new AssetFile(
+                path,
+                TextEncoding.utf8(bytes)
+                        .filter(
+                                text ->
+                                        !text.isBlank()
+                                                && !CONTROL.matcher(text).find()
+                                                && !text.startsWith(PREFIX))
+                        .orElse(PREFIX + base64));
     }
 
-    /** Reads a stored file. A content that is not valid Base64 is text, as in older Nacos. */
-    static AssetFile of(String path, Configuration config) {
-        String text = config.content().text();
-        List<String> tags = config.metadata().tags().orElse(List.of());
-        boolean isMeant =
-                tags.contains(BASE64_TAG)
-                        || (!tags.contains(TEXT_TAG) && !TEXT_NAME.matcher(path).matches());
-        boolean isValid =
-                text.equals(EMPTY) || (text.length() % 4 == 0 && BASE64.matcher(text).matches());
-        return new AssetFile(path, text, isMeant && isValid);
-    }
-
-    /** Returns whether Pharos has written a stored file. */
-    static boolean isTagged(Configuration config) {
-        return !Collections.disjoint(
-                config.metadata().tags().orElse(List.of()), List.of(TEXT_TAG, BASE64_TAG));
-    }
-
-    String tag() {
-        return isBase64 ? BASE64_TAG : TEXT_TAG;
-    }
-
+    /** Decodes the file. A content that is not valid Base64 is text, as in older Nacos. */
     public byte[] bytes() {
-        return isBase64
-                ? Base64.getDecoder().decode(stored.equals(EMPTY) ? "" : stored)
-                : stored.getBytes(UTF_8);
+        boolean hasPrefix = stored.startsWith(PREFIX);
+        String encoded = hasPrefix ? stored.substring(PREFIX.length()) : stored;
+        boolean isBase64 =
+                (hasPrefix || !TEXT_NAME.matcher(path).matches())
+                        && encoded.length() % 4 == 0
+                        && BASE64.matcher(encoded).matches();
+        return isBase64 ? Base64.getDecoder().decode(encoded) : stored.getBytes(UTF_8);
     }
 }

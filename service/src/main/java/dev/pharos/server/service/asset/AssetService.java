@@ -88,6 +88,7 @@ public final class AssetService {
 
     public Entry get(Caller caller, AssetName name) {
         List<Configuration> owned = owned(caller, name);
+        // Reading comes first, so that a missing permission is not reported as a missing asset.
         Entry entry = entry(caller, name, owned);
         if (owned.isEmpty()) {
             throw missing(name, Selector.LATEST);
@@ -153,7 +154,9 @@ public final class AssetService {
                 .orElseThrow(() -> missing(name, selector));
     }
 
-    /** Stores the files of a skill as its draft. A taken number is replaced by the next number. */
+    /**
+     * Stores the files of a skill as its draft. If the number is taken, Pharos chooses the number.
+     */
     public void draftSkill(Caller caller, AssetName name, Draft draft, List<AssetFile> files) {
         saveDraft(caller, name, draft, _ -> files, asset -> asset);
     }
@@ -241,7 +244,7 @@ public final class AssetService {
         return draft.version()
                 .filter(number -> asset.withoutDraft().find(number).isEmpty())
                 .or(asset::draft)
-                .orElseGet(() -> VersionNumbers.next(asset));
+                .orElseGet(() -> VersionNumbers.require(VersionNumbers.next(asset)));
     }
 
     /** Changes the state of an existing asset, and returns the new state. */

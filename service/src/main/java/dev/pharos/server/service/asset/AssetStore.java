@@ -34,6 +34,11 @@ import java.util.stream.Stream;
  */
 record AssetStore(VersionStore store, AssetFormat format) {
     /**
+     * Marks the files that Pharos has written. Their version has no file without a configuration.
+     */
+    private static final String COMPLETE_TAG = "pharos.all-files-stored";
+
+    /**
      * The index of a skill, in Nacos' format.
      *
      * @param versions the paths of the files of each online version
@@ -78,29 +83,12 @@ record AssetStore(VersionStore store, AssetFormat format) {
                 name.kind() == Kind.SKILL
                         ? parse(published, Index.class)
                         : parse(published, Prompt.class).map(latest -> indexWith(stored, latest));
-        Map<String, String> labels = index.map(Index::labels).orElse(stored.labels());
+        Map<String, String> labels =
+                new HashMap<>(index.map(Index::labels).orElse(stored.labels()));
         if (index.isPresent()) {
-            versions.replaceAll(
-                    (_, one) ->
-                            one.status() == Status.ONLINE
-                                    ? one.with(Status.OFFLINE, one.files())
-                                    : one);
-            index.get()
-                    .versions()
-                    .forEach(
-                            (number, files) ->
-                                    versions.put(
-                                            number,
-                                            versions.getOrDefault(
-                                                            number,
-                                                            new Version(
-                                                                    number,
-                                                                    Status.ONLINE,
-                                                                    "",
-                                                                    "",
-                                                                    0,
-                                                                    files))
-                                                    .with(Status.ONLINE, files)));
+            applyStatuses(index.get(), versions);
+        } else if (name.kind() == Kind.PROMPT) {
+            labels.remove(Asset.LATEST);
         }
         boolean isEnabled =
                 index.isPresent()
@@ -112,6 +100,22 @@ record AssetStore(VersionStore store, AssetFormat format) {
                         labels,
                         List.copyOf(versions.values()));
         return new Loaded(name, asset, state, published);
+    }
+
+    /** Makes exactly the versions online that the index lists. */
+    private static void applyStatuses(Index index, Map<String, Version> versions) {
+        versions.replaceAll(
+                (_, one) ->
+                        one.status() == Status.ONLINE
+                                ? one.with(Status.OFFLINE, one.files())
+                                : one);
+        for (var listed : index.versions().entrySet()) {
+            var unknown = new Version(listed.getKey(), Status.ONLINE, "", "", 0, listed.getValue());
+            versions.merge(
+                    listed.getKey(),
+                    unknown,
+                    (known, _) -> known.with(Status.ONLINE, unknown.files()));
+        }
     }
 
     private static Map<String, Version> versionsOf(List<Configuration> owned) {
@@ -175,7 +179,7 @@ record AssetStore(VersionStore store, AssetFormat format) {
                                                 file.stored(),
                                                 "text",
                                                 name.name(),
-                                                List.of(file.tag()))));
+                                                List.of(COMPLETE_TAG))));
 
         Optional<String> published = published(caller, name, after, drafted);
         if (!published.equals(before.published().text())) {
@@ -223,14 +227,13 @@ record AssetStore(VersionStore store, AssetFormat format) {
     }
 
     /**
-     * Returns the configurations of a version's files, by path. Nacos lists some files that it has
-     * not stored, and skips them. Pharos stores every file, so a missing file is then an error.
+     * Returns the configurations of a version's files, by path. Nacos may list a file that it never
+     * stored, so that file is skipped. If Pharos wrote the version, a missing file is an error.
      */
     Map<String, Configuration> files(
             Caller caller, AssetName name, String version, List<String> paths) {
-        boolean isComplete =
-                AssetFile.isTagged(
-                        require(store.read(caller, name.file(version, SkillFiles.MAIN))));
+        Configuration main = require(store.read(caller, name.file(version, SkillFiles.MAIN)));
+        boolean isComplete = main.metadata().tags().orElse(List.of()).contains(COMPLETE_TAG);
         Map<String, Configuration> files = new TreeMap<>();
         for (String path : paths) {
             Document file = store.read(caller, name.file(version, path));
@@ -261,6 +264,6 @@ record AssetStore(VersionStore store, AssetFormat format) {
                                 "configuration {key}, which stores a part of a skill"
                                         + " or prompt, is missing or damaged")
                         .with("key", key),
-                new Phrase("roll the configuration back in its history"));
+                new Phrase("if a link is copying it, wait; otherwise roll it back in its history"));
     }
 }

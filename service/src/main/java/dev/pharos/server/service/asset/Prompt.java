@@ -35,6 +35,6 @@ public record Prompt(
     AssetFile file(AssetFormat format) {
         String sum = ConfigContent.of(format.text(this), "", "").md5();
         var summed = new Prompt(promptKey, version, template, variables, gmtModified, sum);
-        return new AssetFile(FILE, format.text(summed), false);
+        return new AssetFile(FILE, format.text(summed));
     }
 }

@@ -26,14 +26,14 @@ public final class SkillFiles {
     /** Returns the files, sorted by path. */
     public List<AssetFile> files() {
         return configs.entrySet().stream()
-                .map(one -> AssetFile.of(one.getKey(), one.getValue()))
+                .map(one -> new AssetFile(one.getKey(), one.getValue().content().text()))
                 .toList();
     }
 
     /** Returns the content of {@value #MAIN}. */
     public byte[] main() {
         return Optional.ofNullable(configs.get(MAIN))
-                .map(one -> AssetFile.of(MAIN, one).bytes())
+                .map(one -> new AssetFile(MAIN, one.content().text()).bytes())
                 .orElse(new byte[0]);
     }
 

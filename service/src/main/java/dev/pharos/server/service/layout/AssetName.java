@@ -50,7 +50,7 @@ public record AssetName(Kind kind, Namespace namespace, String name) {
             name = part(PROMPT_ID, key.dataId(), 1);
         } else if (!group.startsWith(SKILLS) && !group.startsWith(PROMPTS)) {
             name = Optional.empty();
-        } else if (group.startsWith(SKILLS + HASHED) || group.startsWith(PROMPTS + HASHED)) {
+        } else if (isHashed(group)) {
             name = metadata.app();
         } else if (group.startsWith(SKILLS)
                 && List.of(SKILL_INDEX, SKILL_STATE).contains(key.dataId())
@@ -61,6 +61,15 @@ public record AssetName(Kind kind, Namespace namespace, String name) {
         }
         Kind kind = group.startsWith(SKILLS) ? Kind.SKILL : Kind.PROMPT;
         return name.map(one -> new AssetName(kind, key.namespace(), one));
+    }
+
+    /** Returns whether a key belongs to any skill or prompt. */
+    public static boolean isPart(ConfigKey key) {
+        return isHashed(key.group()) || owning(key, ConfigMetadata.NONE).isPresent();
+    }
+
+    private static boolean isHashed(String group) {
+        return group.startsWith(SKILLS + HASHED) || group.startsWith(PROMPTS + HASHED);
     }
 
     /** Returns the version whose file is stored at a key, unless the group is hashed. */

@@ -11,7 +11,8 @@ import java.util.Optional;
 
 /**
  * The MCP server, agent, skill or prompt that a configuration stores. The console shows this name
- * instead of the data id, and leaves such configurations out of counts, lists and comparisons.
+ * instead of the data id, and leaves such configurations out of the overview's counts, its list and
+ * comparisons.
  */
 public record InternalConfig(Kind kind, String name) {
     /** The tag by which Nacos 3 finds MCP servers (see McpConfigUtils in Nacos 3.0.3). */

@@ -158,7 +158,7 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
             // for an unknown address, and the client keeps its other addresses.
             case Connection(Caller caller, ClientId id) when registered.isPresent() ->
                     instances.deregister(caller, service, id, List.of(address));
-            case HttpClient http when registered.filter(http::owns).isPresent() ->
+            case HttpClient http when registered.map(http::owns).orElse(true) ->
                     instances.deregister(
                             http.caller(), service, address.ip(), address.port(), true);
             case Connection _, HttpClient _ -> CompletableFuture.completedStage(null);

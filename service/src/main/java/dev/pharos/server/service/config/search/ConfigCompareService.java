@@ -76,7 +76,10 @@ public record ConfigCompareService(
         return new ConfigKey(namespace, key.group(), key.dataId());
     }
 
-    /** A copy of a single internal configuration would damage the MCP server or the skill. */
+    /**
+     * Returns whether the key is internal. Comparisons hide such keys, because copying only one of
+     * them would damage its MCP server or skill.
+     */
     private boolean isInternal(ConfigKey key) {
         return stateMachine.formal(key).filter(InternalConfig::is).isPresent();
     }
