@@ -91,7 +91,7 @@ test('a search ignores case, and the back arrow keeps it', async () => {
   const page = await open('configs?namespaceId=dev');
   await page.getByRole('link', { name: 'other.yaml' }).waitFor();
   await page.getByRole('textbox', { name: 'Data ID' }).fill('aPP');
-  await expect.poll(() => page.locator('tbody a').allInnerTexts(), WAIT).toEqual(['App.yaml']);
+  await expect.poll(() => page.locator('tbody a.name').allInnerTexts(), WAIT).toEqual(['App.yaml']);
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     button(page, 'Export all 1').click(),

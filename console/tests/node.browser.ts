@@ -297,6 +297,6 @@ test('every page is there in both languages, in the dark, and in a narrow window
 });
 
 test('text of users stayed text', async () => {
-  expect(await page.title()).toBe('Pharos');
+  expect(await page.title()).toBe('Access · Pharos');
   expect(problems).toEqual([]);
 });
