@@ -198,6 +198,26 @@ final class ChangeCommandsTest {
     }
 
     @Test
+    void pullAndSyncLeaveSkillsAlone() throws IOException {
+        at.as("admin", "namespace create skilled").exits(0);
+        ann("config put a % --namespace skilled --group g", write("plain", "1")).exits(0);
+        ann(
+                        "config put skill_index.json % --namespace skilled --group skill_pdf",
+                        write("index", "{}"))
+                .exits(0);
+        Path root = folder.resolve("skilled");
+        ann("config pull % --namespace skilled", root).exits(0);
+        assertThat(root.resolve("skill_pdf")).doesNotExist();
+
+        write("skilled/skill_old/skill_index.json", "{}");
+        assertThat(ann("config sync % --prune --apply", root).exits(0).err())
+                .contains("left out: skill_old/skill_index.json");
+        assertThat(ann("config list --namespace skilled").exits(0).out())
+                .contains("skill_pdf")
+                .doesNotContain("skill_old");
+    }
+
+    @Test
     void forceAcceptsOnlyTheNamedFiles() throws IOException {
         at.as("admin", "namespace create forced").exits(0);
         Path first = write("forced/g/a.json", "{");
