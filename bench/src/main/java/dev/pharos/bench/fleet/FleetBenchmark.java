@@ -8,6 +8,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 
 /** Measures a cluster under the everyday load of many applications. Run by {@code bench/fleet}. */
 public final class FleetBenchmark {
+    private static final Duration STEP = Duration.ofSeconds(30);
     private static final int WARM_UP_STEPS = 4;
     private static final int SETTLE_SECONDS = 10;
     private static final int REST_SECONDS = 30;
@@ -32,7 +34,7 @@ public final class FleetBenchmark {
 
     private FleetBenchmark(Fleet fleet) throws Exception {
         this.fleet = fleet;
-        this.load = new FleetLoad(fleet);
+        this.load = new FleetLoad(fleet, STEP);
         this.pids = new ArrayList<>(fleet.cluster().pids());
     }
 

@@ -17,9 +17,6 @@ import java.util.stream.IntStream;
 
 /** Starts the clients of a fleet, deploys them again, and changes their shared configuration. */
 final class FleetLoad {
-    /** Each service replaces one of its instances in this time. */
-    private static final Duration STEP = Duration.ofSeconds(30);
-
     /** How long an old instance keeps running after its successor has registered. */
     private static final int OVERLAP_SECONDS = 2;
 
@@ -29,6 +26,10 @@ final class FleetLoad {
 
     private final Fleet fleet;
     private final String token;
+
+    /** Each service replaces one of its instances in this time. */
+    private final Duration stepTime;
+
     private final Map<Integer, FleetClient> clients = new ConcurrentHashMap<>();
     private int stepsDone;
 
@@ -39,8 +40,9 @@ final class FleetLoad {
     /**
      * Logs in once. All clients share that login, so that no password check is part of the load.
      */
-    FleetLoad(Fleet fleet) throws Exception {
+    FleetLoad(Fleet fleet, Duration stepTime) throws Exception {
         this.fleet = fleet;
+        this.stepTime = stepTime;
         this.token = fleet.retry(() -> fleet.cluster().logIn(0));
     }
 
@@ -84,8 +86,8 @@ final class FleetLoad {
                     for (int step = 0; step < steps; step++) {
                         sleepUntil(
                                 beginNanos
-                                        + STEP.toNanos() * step
-                                        + STEP.toNanos() * service / services);
+                                        + stepTime.toNanos() * step
+                                        + stepTime.toNanos() * service / services);
                         replace(service, stepsDone + step);
                     }
                 });

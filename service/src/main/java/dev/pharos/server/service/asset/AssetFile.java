@@ -1,12 +1,12 @@
 package dev.pharos.server.service.asset;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.text.TextEncoding;
 import java.util.Base64;
 import java.util.regex.Pattern;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * A file of a version, in the form in which a configuration stores it.

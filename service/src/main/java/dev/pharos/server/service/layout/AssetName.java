@@ -1,5 +1,7 @@
 package dev.pharos.server.service.layout;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
@@ -10,8 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * The name of a skill or a prompt. It derives the keys of the configurations in the same way as
