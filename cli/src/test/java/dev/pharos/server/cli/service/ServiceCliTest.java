@@ -81,7 +81,8 @@ final class ServiceCliTest {
     @Test
     void showsTheHistoryOfAService() {
         assertThat(run("history", "orders", "--address", "127.0.1.2:80").out())
-                .containsPattern("Z +127.0.1.2:80 +disabled +[^ ]+ +request from 127.0.0.1")
+                .containsPattern(
+                        " [0-9:]{8} +127.0.1.2:80 +disabled +[^ ]+ +request from 127.0.0.1")
                 .doesNotContain("127.0.1.1:80");
         assertThat(run("history", "orders", "--last", "1").err())
                 .contains("3 older events are left out");
@@ -124,7 +125,8 @@ final class ServiceCliTest {
         Result result = run("find", "127.0.1.5");
 
         assertThat(result.out())
-                .containsPattern("past +DEFAULT_GROUP +stock +127.0.1.5:80 +\\S+Z +request from");
+                .containsPattern(
+                        "past +DEFAULT_GROUP +stock +127.0.1.5:80 +\\S+ \\S+ +request from");
         assertThat(result.status()).isEqualTo(1);
         assertThat(run("find", "127.0.1.6").err())
                 .contains("no removal is recorded for that address");
