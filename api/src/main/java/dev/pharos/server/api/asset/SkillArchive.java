@@ -32,7 +32,7 @@ record SkillArchive(SkillHeader header, List<AssetFile> files) {
     /** In Base64, this many bytes still fit into one configuration and into one log entry. */
     private static final int UNPACKED_MAX_BYTES = 6 << 20;
 
-    /** What macOS adds to a zip file. */
+    /** Matches the files that macOS adds to a zip file. */
     private static final Pattern ADDED = Pattern.compile("(^|/)(__MACOSX/|\\._|\\.DS_Store$)");
 
     /** A fixed time for all entries, so that every node writes the same bytes. */

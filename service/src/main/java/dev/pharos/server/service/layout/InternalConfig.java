@@ -21,7 +21,7 @@ public record InternalConfig(Kind kind, String name) {
     public static final String AGENT_TAG = "nacos.internal.config=agent";
     public static final String AGENT_CARD_TAG = "nacos.internal.config=agent-version";
 
-    /** What an internal configuration stores. */
+    /** The kind of object that an internal configuration stores. */
     @JsonTypeName("InternalKind")
     public enum Kind implements JsonWord {
         MCP,

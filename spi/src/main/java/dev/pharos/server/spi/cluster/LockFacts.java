@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What one node knows about a lock, besides the replicated state. Only the holder's node knows the
- * holder's address and application, and only the leader knows the time that is left.
+ * The facts about a lock that are not replicated. Only the holder's node knows the holder's address
+ * and application, and only the leader knows the time that is left.
  *
  * @param ip empty if this node does not know it
  * @param remainingMillis negative if this node does not know it
