@@ -188,9 +188,13 @@ final class CopyEdits {
         return one.weight() == other.weight() && one.enabled() == other.enabled();
     }
 
-    /** Forgets the waiting edits of instances that no longer exist. */
-    synchronized void dropEditsOfRemoved() {
-        copies.values().removeIf(copy -> !copy.isWanted);
+    /**
+     * Forgets the copies whose originals no longer exist. A waiting edit would otherwise reach the
+     * next instance at the same address.
+     */
+    synchronized void keepCopiesOf(Collection<Instance> originals) {
+        copies.keySet()
+                .retainAll(originals.stream().map(Instance::address).collect(Collectors.toSet()));
     }
 
     /**
@@ -234,7 +238,10 @@ final class CopyEdits {
                 copy.unseen.add(wanted);
             }
             copy.writtenMillis = nowMillis;
-            copy.actMillis = copy.hasOverride ? AT_ONCE : nowMillis + settleMillis;
+            // A write without a fresh read can overwrite an edit that the link has not seen yet.
+            // So the link writes at once only if its own override hides the new values.
+            boolean isHidden = copy.hasOverride && !hasSameCalls(wanted, copy.wanted);
+            copy.actMillis = isHidden ? AT_ONCE : nowMillis + settleMillis;
         }
         copy.isKept &= hasSameCalls(wanted, copy.wanted);
         copy.wanted = wanted;

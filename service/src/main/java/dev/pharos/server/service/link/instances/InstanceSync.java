@@ -127,7 +127,7 @@ public final class InstanceSync {
                 service.importer.accepted(), copiesHere(service.name), runtime.steadyMillis());
         service.hasObservedEdits = true;
         if (isConfirmed) {
-            service.editsHere.dropEditsOfRemoved();
+            service.editsHere.keepCopiesOf(service.importer.accepted());
         }
         if (leads.getAsBoolean()) {
             service.editsHere.restore(copy -> localCopies.restore(service.name, copy));
@@ -162,7 +162,6 @@ public final class InstanceSync {
     }
 
     public void connected(LinkSession opened) {
-
         services.values().forEach(LinkedService::retryNow);
         session = opened;
     }
@@ -178,7 +177,6 @@ public final class InstanceSync {
 
     /** Applies new options of the link to all services. */
     public void linkChanged() {
-
         services.values()
                 .forEach(
                         service -> {
@@ -239,7 +237,6 @@ public final class InstanceSync {
      * from one thread.
      */
     public void tick() {
-
         LinkSession now = session;
         boolean isSurveyed = now != null && now.survey != null;
         long nowMillis = runtime.steadyMillis();
@@ -351,6 +348,8 @@ public final class InstanceSync {
         long nowMillis = runtime.steadyMillis();
         boolean isFirst = !isCurrent(service.readBy);
         boolean hasChanged = service.remote.set(listed, nowMillis);
+        // This thread forwards edits next, and the import queue may not have seen the list yet.
+        service.editsHere.keepCopiesOf(source(service).originals());
         service.readBy = readBy;
         if (!isCurrent(readBy)) {
             unconfirm(service); // the session has ended in the meantime
@@ -402,7 +401,6 @@ public final class InstanceSync {
                         here.instancesOf(service.name),
                         source.originals());
         try {
-
             var refused = service.importer.write(wanted);
             observeEdits(service, isConfirmed);
             var written =

@@ -130,7 +130,7 @@ record ServiceExchange(
                 wanted.stream().filter(one -> !refused.containsKey(one.address())).toList(),
                 marked,
                 service.readMillis);
-        service.editsThere.dropEditsOfRemoved();
+        service.editsThere.keepCopiesOf(wanted);
         // A change of an instance needs a leader. Without a leader, the edits wait.
         if (leads) {
             service.editsThere.forward(

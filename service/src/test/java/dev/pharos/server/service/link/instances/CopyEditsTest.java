@@ -1,0 +1,97 @@
+package dev.pharos.server.service.link.instances;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.InstanceOverride;
+import dev.pharos.server.fixtures.ManualRuntime;
+import dev.pharos.server.spi.link.LinkProblem;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Orders of reads, writes and edits that real servers produce only by chance. */
+final class CopyEditsTest {
+    private static final ServiceName SERVICE =
+            new ServiceName(Namespace.PUBLIC, "DEFAULT_GROUP", "orders");
+    private static final Instance FIRST = Instance.at(SERVICE, "127.0.0.1", 81);
+
+    private final ManualRuntime runtime = new ManualRuntime();
+    private final CopyEdits edits = CopyEdits.there(runtime, SERVICE, false);
+    private final List<InstanceOverride> forwarded = new ArrayList<>();
+    private final List<Instance> restored = new ArrayList<>();
+    private long readMillis;
+
+    /** Reads the list twice, one second apart, which confirms an edit. */
+    private void read(Instance wanted, Instance listed) {
+        for (int i = 0; i < 2; i++) {
+            runtime.pass(Duration.ofSeconds(1));
+            readMillis = runtime.steadyMillis();
+            edits.observe(List.of(wanted), List.of(listed), readMillis);
+        }
+    }
+
+    private void act() {
+        edits.forward((_, edit) -> forwarded.add(edit));
+        edits.restore(restored::add);
+    }
+
+    /** Edits the weight of the copy, after which the link has its own override there. */
+    private Instance leaveOverride() {
+        Instance edited = FIRST.withWeight(4);
+        read(FIRST, FIRST);
+        read(FIRST, edited);
+        act();
+        read(edited, edited);
+        act();
+        assertThat(restored).containsExactly(edited);
+        restored.clear();
+        return edited;
+    }
+
+    @Test
+    void newMetadataOfTheOriginalDoesNotOverwriteAnUnseenEdit() {
+        Instance first = leaveOverride();
+        Instance second = first.withMetadata(Map.of("note", "second"));
+
+        edits.observe(List.of(second), List.of(first), readMillis);
+        act();
+        assertThat(restored).as("writes before the link has read the list again").isEmpty();
+
+        read(second, second.withMetadata(Map.of("note", "edited")));
+        act();
+        assertThat(restored).containsExactly(second);
+        assertThat(edits.problems())
+                .map(LinkProblem::kind)
+                .containsExactly(LinkProblem.Kind.EDIT_UNDONE);
+    }
+
+    @Test
+    void aNewWeightOfTheOriginalReplacesTheOverrideAtOnce() {
+        Instance first = leaveOverride();
+
+        edits.observe(List.of(first.withWeight(0)), List.of(first), readMillis);
+        act();
+
+        assertThat(restored).containsExactly(first.withWeight(0));
+    }
+
+    @Test
+    void aWaitingEditEndsWithItsOriginalEvenIfTheCopyIsStillListed() {
+        read(FIRST, FIRST);
+        read(FIRST, FIRST.withWeight(0));
+
+        edits.keepCopiesOf(List.of());
+        act();
+        read(FIRST, FIRST.withWeight(0));
+        read(FIRST, FIRST.withWeight(0));
+        act();
+
+        assertThat(forwarded).isEmpty();
+        assertThat(restored).containsExactly(FIRST);
+    }
+}
