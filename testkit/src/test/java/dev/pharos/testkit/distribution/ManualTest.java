@@ -48,6 +48,7 @@ final class ManualTest {
                     "docs/cannot-connect.md",
                     "docs/team-access.md",
                     "docs/tokens.md",
+                    "docs/skills.md",
                     "docs/production.md",
                     "docs/link.md",
                     "docs/migration.md",

@@ -181,7 +181,7 @@ final class ConfigGrayCli implements Callable<Integer> {
             Optional<ConfigContent> published = new StoredConfigs(ops).find(options.key());
             String type = published.map(ConfigContent::type).orElse("");
             Optional<SyntaxProblem> problem =
-                    ConfigTypes.check(options.dataId(), ConfigContent.of(text, type, ""));
+                    ConfigTypes.check(options.key(), ConfigContent.of(text, type, ""));
             if (problem.isPresent() && !isForced) {
                 throw new PhrasedException(
                         new Phrase(

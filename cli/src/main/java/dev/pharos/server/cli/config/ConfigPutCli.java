@@ -150,7 +150,7 @@ final class ConfigPutCli implements Callable<Integer> {
     }
 
     private void check(ConfigContent proposed) throws IOException {
-        Optional<SyntaxProblem> problem = ConfigTypes.check(options.dataId(), proposed);
+        Optional<SyntaxProblem> problem = ConfigTypes.check(options.key(), proposed);
         if (problem.isEmpty()) {
             return;
         }

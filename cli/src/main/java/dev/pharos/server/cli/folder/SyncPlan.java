@@ -262,7 +262,7 @@ public final class SyncPlan {
                                 .with("place", place));
             }
         }
-        return ConfigTypes.check(key.dataId(), content).map(one -> describe(file, one));
+        return ConfigTypes.check(key, content).map(one -> describe(file, one));
     }
 
     private static Phrase describe(Path file, SyntaxProblem one) {

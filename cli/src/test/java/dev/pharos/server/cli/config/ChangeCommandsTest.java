@@ -6,9 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.pharos.core.model.Language;
+import dev.pharos.server.api.auth.RunningNode;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.config.CliNode.Result;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -294,6 +297,29 @@ final class ChangeCommandsTest {
         ann("config import % --namespace to --policy overwrite", zip).exits(1);
         ann("config import % --namespace to --policy overwrite --apply", zip).exits(0);
         assertThat(content("to", "a")).isEqualTo("3");
+    }
+
+    @Test
+    void importsAFileOfASkillThatDoesNotParse() throws IOException {
+        at.as("admin", "namespace create skills").exits(0);
+        at.as("admin", "namespace check-syntax skills").exits(0);
+        Path zip = folder.resolve("skill.zip");
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
+            out.putNextEntry(new ZipEntry("skill_enc.706466__enc.31/template.json"));
+            out.write('{');
+        }
+
+        ann("config import % --namespace skills --apply", zip).exits(0);
+    }
+
+    @Test
+    void putWithoutPermissionsNamesBothPermissions() throws Exception {
+        try (var node = new RunningNode(Settings.standard().with(SettingKeys.AUTH_CLIENTS, true))) {
+            String server = "127.0.0.1:" + node.assembly().httpPort();
+            var put = CliNode.run("config put a % --server %", write("denied", "1"), server);
+
+            assertThat(put.exits(2).err()).contains("the permissions to read and to change");
+        }
     }
 
     @Test

@@ -300,7 +300,9 @@ final class SkillEndpointsTest {
                     "PUT",
                     "/v3/admin/ops/namespace/protection",
                     "namespaceId=public&accessToken=" + admin);
-            assertThat(guarded.upload(writer, API + "/upload", zip).body()).contains("protected");
+            assertThat(guarded.upload(writer, API + "/upload", zip).body())
+                    .contains("change skills and prompts: the namespace is protected", "exempt")
+                    .doesNotContain("change request");
         }
     }
 

@@ -120,7 +120,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
             ConfigKey key, Optional<Version> before, Optional<Version> after) {
         return after.map(Version::content)
                 .filter(content -> !before.map(Version::content).equals(Optional.of(content)))
-                .flatMap(content -> ConfigTypes.check(key.dataId(), content));
+                .flatMap(content -> ConfigTypes.check(key, content));
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.service.config.edit.WriteGuard;
+import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Principal;
 import dev.pharos.server.spi.StageFailures;
@@ -61,15 +62,21 @@ public record NamespaceGuard(
         }
         Caller known = identify(caller);
         if (!isExempt(known, service.namespace())) {
-            throw FaultException.denied(
-                    new Phrase("change"),
-                    new Phrase(
-                                    "the MCP or agent endpoints in the service {service}: the"
-                                            + " namespace is protected. Log in as a user whose role"
-                                            + " is exempt from the protection")
+            throw needsExemption(
+                    new Phrase("the MCP or agent endpoints in the service {service}")
                             .with("service", service));
         }
         log.access().requireWrite(known, service);
+    }
+
+    /** Refuses a change that no change request can make. */
+    private static FaultException needsExemption(Phrase object) {
+        return FaultException.denied(
+                new Phrase("change"),
+                new Phrase(
+                                "{object}: the namespace is protected. Log in as a user whose role"
+                                        + " is exempt from the protection")
+                        .with("object", object));
     }
 
     @Override
@@ -79,6 +86,9 @@ public record NamespaceGuard(
         }
         Caller known = identify(caller);
         if (!isExempt(known, key.namespace())) {
+            if (AssetName.isPart(key)) {
+                throw needsExemption(new Phrase("skills and prompts"));
+            }
             throw FaultException.denied(
                     new Phrase("change"),
                     new Phrase(

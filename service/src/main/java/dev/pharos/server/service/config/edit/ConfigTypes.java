@@ -2,6 +2,8 @@ package dev.pharos.server.service.config.edit;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.SyntaxProblem;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.text.SyntaxCheck;
 import java.util.Locale;
 import java.util.Map;
@@ -36,15 +38,16 @@ public final class ConfigTypes {
      * Returns the syntax error in a content, if there is one.
      *
      * <p>If the type is {@code text} or {@code unset}, the file extension decides the syntax. For
-     * example, {@code app.yaml} is checked as YAML, because clients parse it as YAML.
+     * example, {@code app.yaml} is checked as YAML, because clients parse it as YAML. The files of
+     * skills are not checked, because no application loads them as its configuration.
      */
-    public static Optional<SyntaxProblem> check(String dataId, ConfigContent content) {
+    public static Optional<SyntaxProblem> check(ConfigKey key, ConfigContent content) {
         boolean isUntyped =
                 content.type().equals(ConfigContent.DEFAULT_TYPE) || content.type().equals("unset");
-        boolean isEncrypted = !content.encryptedKey().isEmpty() && dataId.startsWith("cipher-");
-        return !isEncrypted
-                ? SyntaxCheck.check(
-                        isUntyped ? ofName(dataId).orElse("") : content.type(), content.text())
-                : Optional.empty();
+        boolean isEncrypted = !content.encryptedKey().isEmpty() && key.isCipher();
+        String type = isUntyped ? ofName(key.dataId()).orElse("") : content.type();
+        return isEncrypted || AssetName.isPart(key)
+                ? Optional.empty()
+                : SyntaxCheck.check(type, content.text());
     }
 }

@@ -235,7 +235,7 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
         ConfigContent content = edit.content();
         return formal(edit.key()).map(Version::content).filter(content::equals).isPresent()
                 ? Optional.empty()
-                : ConfigTypes.check(edit.key().dataId(), content);
+                : ConfigTypes.check(edit.key(), content);
     }
 
     /**
