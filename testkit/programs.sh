@@ -77,7 +77,7 @@ from_debian() {
     [ "$DEBIAN" != postgresql ] || DEBIAN=$(apt cache depends postgresql |
         sed -n 's/^ *Depends: postgresql-\([0-9]*\)$/postgresql-\1 postgresql-client-\1/p')
     libraries=$(apt get install --simulate --no-install-recommends $DEBIAN |
-        awk '/^Inst lib/ && $2 !~ /^libc(6|-)/ { print $2 }')
+        awk '/^Inst lib/ && $2 !~ /^libc(6|-bin|-dev|-l10n)/ { print $2 }')
     mkdir "$WORK/$name" && (cd "$WORK/$name" && apt get download $DEBIAN $libraries) || return
     for package in "$WORK/$name"/*.deb; do
         dpkg-deb --extract "$package" "$CACHE/$name" || return
