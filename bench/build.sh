@@ -10,7 +10,7 @@ if [ ! -f "$lib/built" ] || [ -n "$(find "$top/bench/pom.xml" "$top/bench/src" \
     "$top/pom.xml" -newer "$lib/built" | head -n 1)" ]; then
     echo "building the load driver ..."
     rm -rf "$lib" # jars of another version
-    "$top/.mvn/run" -q -pl bench -am -Dmaven.test.skip=true package \
+    "$top/.mvn/run" -q -pl bench -am -Punchecked -Dmaven.test.skip=true package \
         dependency:copy-dependencies -DincludeScope=runtime "-DoutputDirectory=$lib"
     touch "$lib/built"
 fi
@@ -28,5 +28,5 @@ trap 'exit 130' INT TERM
 drive() {
     "$JAVA_HOME/bin/java" "-Xms${driver_heap:-512m}" "-Xmx${driver_heap:-512m}" -XX:+UseSerialGC \
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-        -cp "$top/bench/target/classes:$lib/*" "$@"
+        -cp "$top/bench/target/unchecked-classes:$lib/*" "$@"
 }
