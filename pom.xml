@@ -79,14 +79,12 @@
         <nullaway.version>0.13.8</nullaway.version>
         <google-java-format.version>1.35.0</google-java-format.version>
 
-        <!-- Error Prone reads the tests only with the profile "all", as the compiler delays every run. -->
-        <errorprone.excluded>.*/src/test/java/.*</errorprone.excluded>
         <!-- All checks with their default severity; -Werror makes warnings errors.
              To turn a check off, add -Xep:Check:OFF with a reason here. -->
         <errorprone.flags>
             -Xplugin:ErrorProne
             -XepDisableWarningsInGeneratedCode
-            -XepExcludedPaths:${errorprone.excluded}
+            -XepExcludedPaths:.*/src/test/java/.*
             -Xep:NullAway:ERROR
             -XepOpt:NullAway:AnnotatedPackages=dev.pharos
             -XepOpt:NullAway:JSpecifyMode=true
@@ -646,7 +644,6 @@
             <!-- Also tests tagged "all": long ones, and those with special requirements. -->
             <id>all</id>
             <properties>
-                <errorprone.excluded>none</errorprone.excluded>
                 <tests.excluded>pending</tests.excluded>
                 <tests.long>true</tests.long>
                 <tests.classes>4</tests.classes>
