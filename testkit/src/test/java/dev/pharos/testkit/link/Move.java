@@ -144,7 +144,8 @@ final class Move implements AutoCloseable {
             pair.restartThere();
         }
         instances.registerAgain(side);
-        if (writesSingly) {
+        // A starting link cannot tell a new copy from an old copy, so it may keep an earlier edit.
+        if (writesSingly || side.equals(here)) {
             calm();
         }
     }
