@@ -69,7 +69,7 @@ public record NamespaceGuard(
         log.access().requireWrite(known, service);
     }
 
-    /** Refuses a change that no change request can make. */
+    /** Returns the error for a change that needs an exempt role. */
     private static FaultException needsExemption(Phrase object) {
         return FaultException.denied(
                 new Phrase("change"),

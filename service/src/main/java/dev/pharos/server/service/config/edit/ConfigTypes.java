@@ -39,7 +39,7 @@ public final class ConfigTypes {
      *
      * <p>If the type is {@code text} or {@code unset}, the file extension decides the syntax. For
      * example, {@code app.yaml} is checked as YAML, because clients parse it as YAML. The files of
-     * skills are not checked, because no application loads them as its configuration.
+     * skills and prompts are not checked, because no application loads them as its configuration.
      */
     public static Optional<SyntaxProblem> check(ConfigKey key, ConfigContent content) {
         boolean isUntyped =

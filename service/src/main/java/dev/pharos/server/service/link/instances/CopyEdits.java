@@ -189,12 +189,20 @@ final class CopyEdits {
     }
 
     /**
-     * Forgets the copies whose originals no longer exist. A waiting edit would otherwise reach the
-     * next instance at the same address.
+     * Forgets all other copies and their waiting edits, so that no edit reaches a later instance at
+     * the same address.
      */
-    synchronized void keepCopiesOf(Collection<Instance> originals) {
-        copies.keySet()
-                .retainAll(originals.stream().map(Instance::address).collect(Collectors.toSet()));
+    synchronized void keepCopiesOf(Collection<Instance> kept) {
+        var addresses = kept.stream().map(Instance::address).collect(Collectors.toSet());
+        copies.forEach(
+                (address, copy) -> {
+                    if (copy.isPending() && !addresses.contains(address)) {
+                        LOG.warn(
+                                "the link has dropped the edit of the copy {}, because it no longer copies that instance",
+                                LinkProblem.nameOf(service, address));
+                    }
+                });
+        copies.keySet().retainAll(addresses);
     }
 
     /**
@@ -239,8 +247,9 @@ final class CopyEdits {
             }
             copy.writtenMillis = nowMillis;
             // A write without a fresh read can overwrite an edit that the link has not seen yet.
-            // So the link writes at once only if its own override hides the new values.
-            boolean isHidden = copy.hasOverride && !hasSameCalls(wanted, copy.wanted);
+            // So the link writes at once only if an override may hide the new values.
+            boolean isShown = copy.shown != null && hasSameCalls(copy.shown, wanted);
+            boolean isHidden = copy.hasOverride && (copy.needsCleaning || !isShown);
             copy.actMillis = isHidden ? AT_ONCE : nowMillis + settleMillis;
         }
         copy.isKept &= hasSameCalls(wanted, copy.wanted);

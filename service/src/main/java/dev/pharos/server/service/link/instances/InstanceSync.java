@@ -348,7 +348,8 @@ public final class InstanceSync {
         long nowMillis = runtime.steadyMillis();
         boolean isFirst = !isCurrent(service.readBy);
         boolean hasChanged = service.remote.set(listed, nowMillis);
-        // This thread forwards edits next, and the import queue may not have seen the list yet.
+        // Drops the edits of removed originals now, because this thread may forward them before
+        // the import queue runs.
         service.editsHere.keepCopiesOf(source(service).originals());
         service.readBy = readBy;
         if (!isCurrent(readBy)) {

@@ -8,6 +8,7 @@ import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.spi.link.LinkProblem;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,6 +79,23 @@ final class CopyEditsTest {
         act();
 
         assertThat(restored).containsExactly(first.withWeight(0));
+    }
+
+    @Test
+    void newMetadataDoesNotPostponeAWriteThatHasFailed() {
+        Instance first = leaveOverride();
+        Instance offline = first.withEnabled(false);
+        edits.observe(List.of(offline), List.of(first), readMillis);
+        edits.restore(
+                _ -> {
+                    throw new IOException("no answer");
+                });
+
+        Instance next = offline.withMetadata(Map.of("note", "next"));
+        edits.observe(List.of(next), List.of(first), readMillis);
+        act();
+
+        assertThat(restored).containsExactly(next);
     }
 
     @Test
