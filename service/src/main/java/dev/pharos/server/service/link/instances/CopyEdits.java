@@ -198,7 +198,8 @@ final class CopyEdits {
                 (address, copy) -> {
                     if (copy.isPending() && !addresses.contains(address)) {
                         LOG.warn(
-                                "the link has dropped the edit of the copy {}, because it no longer copies that instance",
+                                "the link has dropped the edit of the copy {}, because it no longer"
+                                        + " copies that instance",
                                 LinkProblem.nameOf(service, address));
                     }
                 });
