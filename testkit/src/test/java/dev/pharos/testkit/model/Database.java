@@ -85,6 +85,13 @@ final class Database implements AutoCloseable {
                 .forEach(table -> run("CREATE TABLE dump." + table + " AS SELECT * FROM " + table));
     }
 
+    /** Returns how many configurations the last {@link #dump} lacks. Mirror rows do not count. */
+    int missingInDump() {
+        String keys = "SELECT data_id, group_id, tenant_id FROM %s WHERE tenant_id <> 'public'";
+        return rows(keys.formatted("config_info") + " EXCEPT " + keys.formatted("dump.config_info"))
+                .size();
+    }
+
     /** Replaces all rows by the rows of the last {@link #dump}. */
     void loadDump() {
         together(

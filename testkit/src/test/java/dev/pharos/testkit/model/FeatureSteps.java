@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  * done.
  */
 record FeatureSteps(Api api, Model model, Choices choose) {
+    static final String PROMPT = "问候 {{name}}\n\"now\"";
+
     private static final String CONFIG = "/v3/admin/cs/config";
     private static final String AGENTS = "/v3/admin/ai/a2a";
     private static final String PROD = ReviewSteps.PROD;
@@ -119,8 +121,8 @@ record FeatureSteps(Api api, Model model, Choices choose) {
     }
 
     /**
-     * Creates or removes an agent and its skill, and registers an endpoint. A protected namespace
-     * refuses all of that.
+     * Creates or removes an agent with its skill and its prompt, and registers an endpoint. A
+     * protected namespace refuses all of that.
      */
     String changeAgent() {
         boolean isAllowed = !model.protectedNamespaces.contains(PROD);
@@ -138,6 +140,13 @@ record FeatureSteps(Api api, Model model, Choices choose) {
                 .send()
                 .expect(isAllowed);
         changeSkill(name, exists, isAllowed);
+        api.request(exists ? "DELETE" : "POST", "/v3/admin/ai/prompt")
+                .with("namespaceId", PROD)
+                .with("promptKey", name)
+                .with("version", exists ? "" : "1.0.0")
+                .with("template", exists ? "" : PROMPT)
+                .send()
+                .expect(isAllowed);
         api.request("POST", "/v3/admin/ns/instance")
                 .with("namespaceId", PROD)
                 .with("groupName", choose.of("agent-endpoints", "mcp-endpoints"))

@@ -64,7 +64,8 @@ final class Model {
     final Set<String> lostSafeguards = new TreeSet<>();
 
     /**
-     * Names of the agents and of their skills, which are in the namespace that may be protected.
+     * Names of the agents and of their skills and prompts, which are in the namespace that may be
+     * protected.
      */
     final Set<String> agents = new TreeSet<>();
 

@@ -23,6 +23,12 @@ import java.util.stream.Stream;
 final class ModelRun {
     private static final int STEPS = 16;
 
+    /**
+     * A run does not load a dump that lacks more configurations. The node would not follow the
+     * tables until an operator decides, which {@code DatabaseLossTest} covers.
+     */
+    private static final int REMOVALS_MAX = 10;
+
     private final Path folder;
     private final Store store;
     private final Optional<Database> database;
@@ -185,7 +191,7 @@ final class ModelRun {
     private String dumpOrLoad(DatabaseFaults faults) throws IOException {
         faults.revokeUnusedRights();
         compareSoon();
-        if (dumped.isEmpty()) {
+        if (dumped.isEmpty() || faults.database().missingInDump() > REMOVALS_MAX) {
             faults.database().dump();
             dumped = Optional.of(model.copy());
             return "dump";

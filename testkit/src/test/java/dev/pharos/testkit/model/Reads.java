@@ -337,8 +337,15 @@ record Reads(Api api, Store store, Model model) {
                             .with("namespaceId", ReviewSteps.PROD)
                             .with("name", name)
                             .send();
+            var prompt =
+                    api.get("/v3/client/ai/prompt")
+                            .with("namespaceId", ReviewSteps.PROD)
+                            .with("promptKey", name)
+                            .send();
             skill.expect(model.agents.contains(name));
+            prompt.expect(model.agents.contains(name));
             if (model.agents.contains(name)) {
+                assertThat(prompt.data().text("template")).contains(FeatureSteps.PROMPT);
                 assertThat(Zips.files(skill.bytes())).isEqualTo(FeatureSteps.filesOfSkill(name));
             }
         }
