@@ -209,6 +209,10 @@ test('creates an MCP server and an agent, and hides their configurations', async
   await page.getByLabel('skills and prompts (5)').click();
   await page.getByRole('link', { name: 'pilot-1.0.0' }).waitFor();
   await screenshot(page, 'configs-internal');
+
+  await page.goto(`${url}#/namespaces`);
+  const row = page.getByRole('row', { name: 'ai-new' });
+  await row.getByRole('cell', { name: '1', exact: true }).waitFor();
 });
 
 test('offers no changes to a reader, or in a protected namespace', async () => {

@@ -9,6 +9,7 @@ import {
   updateNamespace,
   type NamespaceText,
 } from '../api/cluster';
+import { listConfigs } from '../api/configs';
 import { ApiError } from '../api/http';
 import { unprotect } from '../api/review';
 import { listServices } from '../api/services';
@@ -30,6 +31,23 @@ import { ProtectionDialog } from './namespaces/ProtectionDialog';
 const NAMESPACE_EXISTS = 22002;
 
 const idOf = (one: Namespace) => one.namespace || 'public';
+
+/**
+ * Shows the number of configurations without the internal configurations. The count of the Nacos API includes them.
+ * It is shown unchanged if the user may not read the namespace.
+ */
+function ConfigCount({ namespace }: { namespace: Namespace }) {
+  const namespaceId = idOf(namespace);
+  const isReadable = useScope().namespaces.some((one) => idOf(one) === namespaceId);
+  const filter = { namespaceId, internal: true, pageSize: 1 };
+  const internal = useQuery({
+    queryKey: ['configs', 'list', filter],
+    queryFn: ({ signal }) => listConfigs(filter, signal),
+    enabled: isReadable && namespace.configCount > 0,
+  });
+  if (internal.isLoading) return null;
+  return Math.max(0, namespace.configCount - (internal.data?.totalCount ?? 0));
+}
 
 export default function NamespacesPage() {
   const { t } = useTranslation();
@@ -53,7 +71,7 @@ export default function NamespacesPage() {
       modal.info({
         title: t('{name} cannot be deleted yet', { name }),
         content: t(
-          'It still has {configs} {configs:configuration|configurations} and {services} {services:service|services}. Delete those first.',
+          'It still has {configs} {configs:configuration|configurations} and {services} {services:service|services}. Delete those first. Internal configurations of MCP servers, agents, skills and prompts count too.',
           {
             configs,
             services: services.totalCount,
@@ -147,7 +165,7 @@ export default function NamespacesPage() {
             title: t('Configurations'),
             align: 'right',
             responsive: ['sm'],
-            dataIndex: 'configCount',
+            render: (_, one) => <ConfigCount namespace={one} />,
           },
           {
             key: 'actions',
