@@ -14,7 +14,6 @@ import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.membership.MembershipChange;
-import dev.pharos.server.cluster.raft.storage.SimDisk;
 import dev.pharos.server.spi.cluster.RaftRole;
 import java.io.File;
 import java.nio.file.Path;
@@ -40,9 +39,6 @@ final class RaftMembersTest {
             new RaftSettings.SnapshotPolicy(Long.MAX_VALUE, 10, Duration.ofDays(1));
     private static final RaftSettings.SnapshotPolicy NEVER =
             new RaftSettings.SnapshotPolicy(Long.MAX_VALUE, Long.MAX_VALUE, Duration.ofDays(1));
-
-    /** More entries than the library lets a node lack when it gets its vote. */
-    private static final int FAR_BEHIND = 1_100;
 
     @TempDir Path folder;
 
@@ -142,18 +138,14 @@ final class RaftMembersTest {
     @Test
     void appendsEmptyEntriesWhileANodeCatchesUp() throws Exception {
         group = new ThreeMembersInProcess(folder, NEVER);
-        SimDisk full = new SimDisk(1);
-        group.put(0, new SimDisk(0));
-        group.put(1, full);
         group.start(0, List.of(group.id(0)));
         group.found(0);
         group.start(1);
-        full.limit(full.usedBytes());
+        List<Runnable> answers =
+                group.hub().holdAnswers(group.id(1), group.id(0), "AppendEntriesRequest");
         await().until(() -> group.member(0).status().role() == RaftRole.LEADER);
         RaftLog leader = group.member(0).log();
-        for (int i = 0; i < FAR_BEHIND; i++) {
-            answer(leader.append(remove("n" + i)));
-        }
+        answer(leader.append(remove("before")));
         insist(leader::barrier);
         long lastWrite = leader.lastAppliedIndex();
 
@@ -163,10 +155,11 @@ final class RaftMembersTest {
                             return leader.lastAppliedIndex() > lastWrite + 1;
                         });
 
-        full.limit(Long.MAX_VALUE);
+        group.hub().heal();
+        answers.forEach(Runnable::run);
         group.change(raft -> raft.change(new MembershipChange.Add(group.id(1))));
         insist(group.member(1).log()::barrier);
-        assertThat(group.member(1).recordingState().applied()).hasSize(FAR_BEHIND);
+        assertThat(group.member(1).recordingState().applied()).containsExactly("before");
     }
 
     private List<String> writeUntil(AtomicBoolean end) {
