@@ -15,6 +15,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,6 +32,11 @@ import org.slf4j.LoggerFactory;
  */
 final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private static final Logger LOG = LoggerFactory.getLogger(InboundConnection.class);
+
+    /**
+     * The most messages of one topic that may wait for an answer. Each topic has its own count, so
+     * that a backlog of replicated instances does not block Raft's heartbeats.
+     */
     private static final int ANSWERING_MAX = 1 << 12;
 
     /**
@@ -54,7 +61,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private final PeerListener listener;
     private final Channel channel;
     private final String nonce;
-    private final AtomicInteger answering = new AtomicInteger();
+    private final Map<Integer, AtomicInteger> answeringByTopic = new HashMap<>();
     private final BufferBudget.Holding caller;
 
     /** Counts the frame that is arriving. */
@@ -194,8 +201,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             drop(frame, caller.budget().overload().message());
         } else if (handler.isEmpty()) {
             fail(frame, "the receiving node does not handle this kind of request yet");
-        } else if (answering.incrementAndGet() > ANSWERING_MAX) {
-            answering.decrementAndGet();
+        } else if (answering(frame).get() >= ANSWERING_MAX) {
             drop(
                     frame,
                     "the receiving node is overloaded: it is already answering "
@@ -206,7 +212,13 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         }
     }
 
+    private AtomicInteger answering(PeerFrame frame) {
+        return answeringByTopic.computeIfAbsent(frame.topic(), _ -> new AtomicInteger());
+    }
+
     private void answer(PeerFrame frame, CompletionStage<byte[]> answer) {
+        AtomicInteger answering = answering(frame);
+        answering.incrementAndGet();
         BufferBudget.Holding request = arriving;
         arriving = caller.sibling();
         var _ =

@@ -89,6 +89,26 @@ final class PeerConnectionsTest {
     }
 
     @Test
+    void answersOtherTopicsWhileOneTopicHasABacklog() throws Exception {
+        PeerConnections one = node("one", 1);
+        PeerConnections two = node("two", 2);
+        two.handle(Topic.REPLICATION, (_, _) -> new CompletableFuture<>());
+        two.handle(Topic.MEMBERSHIP, (_, _) -> answer("served"));
+        one.setTargets(List.of(at(two)));
+        awaitReached(one, "two");
+
+        for (int i = 0; i < 4_096; i++) {
+            one.send(id("two"), Topic.REPLICATION, new byte[0]);
+        }
+
+        assertThat(one.request(id("two"), Topic.REPLICATION, new byte[0], TIMEOUT))
+                .failsWithin(TIMEOUT)
+                .withThrowableThat()
+                .withMessageContaining("the receiving node is overloaded");
+        assertThat(ask(one, "two", "hello")).isEqualTo("served");
+    }
+
+    @Test
     void measuresRoundTrips() {
         PeerConnections one = node("one", 1);
         PeerConnections two = node("two", 2);
