@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -35,13 +36,15 @@ import java.util.function.Function;
  * itself.
  *
  * @param otherOwner returns the owner of a client address, or empty if this node is the owner
+ * @param receiving handles the owner's answers, so that the network thread stays free
  */
 record EphemeralCommandRouter(
         Function<ClientId, Optional<NodeId>> otherOwner,
         EphemeralReplica state,
         ForwardedHeartbeats heartbeats,
         EphemeralCommandLog local,
-        PeerNetwork network)
+        PeerNetwork network,
+        Executor receiving)
         implements EphemeralCommandLog {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -93,6 +96,7 @@ record EphemeralCommandRouter(
     private CompletionStage<Outcome> forward(
             NodeId owner, EphemeralCommand command, Consumer<ByteWriter> fields) {
         return network.request(owner, Topic.REPLICATION, Kind.COMMAND.message(fields), TIMEOUT)
+                .whenCompleteAsync((_, _) -> {}, receiving)
                 .thenCompose(this::applyWrites)
                 .handle(
                         (done, failure) ->

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * peer has newer data, this node fetches and merges that peer's instances.
  *
  * <p>The information about peers is accessed only on this component's own event loop. Requests from
- * peers are answered on the thread on which they arrive.
+ * peers are handled in order on a second event loop.
  */
 public final class EphemeralReplication implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EphemeralReplication.class);
@@ -62,7 +62,14 @@ public final class EphemeralReplication implements AutoCloseable {
     private final PeerNetwork network;
     private final ClusterView view;
     private final Executor loop;
+
+    /**
+     * Handles the messages and answers of peers, so that the network thread stays free. A thread
+     * that adds a task to the state machine may have to run the tasks of many clients too. On the
+     * network thread, that work would delay Raft's heartbeats and cause an election.
+     */
     private final Executor receiving;
+
     private final StateTransfer transfer;
     private final ForwardedHeartbeats heartbeats;
     private final WriteBroadcaster broadcaster;
@@ -109,7 +116,7 @@ public final class EphemeralReplication implements AutoCloseable {
         this.receiving = runtime.loop("replica");
         this.liveNodes = LiveNodes.alone(self);
         this.living = new RendezvousHash(liveNodes.living());
-        this.transfer = new StateTransfer(network, state);
+        this.transfer = new StateTransfer(network, state, receiving);
         this.broadcaster = new WriteBroadcaster(network, state::refMillis, loop);
         this.heartbeats =
                 new ForwardedHeartbeats(runtime, network, loop, key -> living.of(key.client()));
@@ -141,7 +148,8 @@ public final class EphemeralReplication implements AutoCloseable {
      * to the node that must apply it.
      */
     public EphemeralCommandLog log() {
-        return new EphemeralCommandRouter(this::otherOwner, state, heartbeats, local, network);
+        return new EphemeralCommandRouter(
+                this::otherOwner, state, heartbeats, local, network, receiving);
     }
 
     @Override
@@ -333,7 +341,7 @@ public final class EphemeralReplication implements AutoCloseable {
 
         var answer = network.request(peer.id, Topic.REPLICATION, message, COMPARE_INTERVAL);
         var _ =
-                answer.thenCompose(bytes -> compareWith(peer, bytes))
+                answer.thenComposeAsync(bytes -> compareWith(peer, bytes), receiving)
                         .whenComplete((_, failure) -> comparisonEnded(peer, failure));
     }
 
@@ -416,11 +424,6 @@ public final class EphemeralReplication implements AutoCloseable {
         }
     }
 
-    /**
-     * Handles a message on another thread than the network thread. A thread that adds a task to the
-     * state machine may also have to run the tasks of many clients. On the network thread, that
-     * work would delay Raft's heartbeats and cause an election.
-     */
     private CompletionStage<byte[]> receive(NodeId from, byte[] message) {
         return CompletableFuture.supplyAsync(() -> answer(from, message), receiving)
                 .thenCompose(answer -> answer);

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -40,6 +41,7 @@ final class StateTransfer {
 
     private final PeerNetwork network;
     private final EphemeralReplica replicatedState;
+    private final Executor receiving;
     private final AtomicLong count = new AtomicLong();
     private final ConcurrentMap<NodeId, OutgoingState> outgoingStates = new ConcurrentHashMap<>();
 
@@ -75,7 +77,8 @@ final class StateTransfer {
         }
     }
 
-    StateTransfer(PeerNetwork network, EphemeralReplica replicatedState) {
+    StateTransfer(PeerNetwork network, EphemeralReplica replicatedState, Executor receiving) {
+        this.receiving = receiving;
         this.network = network;
         this.replicatedState = replicatedState;
     }
@@ -140,7 +143,7 @@ final class StateTransfer {
         }
         byte[] message = Kind.STATE_PIECE.message(ReplicationMessages.PIECE_REQUEST, request);
         return network.request(peer, Topic.REPLICATION, message, TIMEOUT)
-                .thenCompose(answer -> receive(peer, answer, received, pieces));
+                .thenComposeAsync(answer -> receive(peer, answer, received, pieces), receiving);
     }
 
     private CompletionStage<ReplicaState> receive(
