@@ -142,8 +142,8 @@ public final class FleetBenchmark {
                         .toList();
         if (!pids.isEmpty()) {
             ResultPrinter.print(
-                    "  all nodes: %.2f s of CPU in %.1f s (%.1f %% of a core), peak RSS so far %.0f"
-                            + " MB",
+                    "  running nodes: %.2f s of CPU in %.1f s (%.1f %% of a core), peak RSS so far"
+                            + " %.0f MB",
                     List.of(
                             cpu,
                             seconds,

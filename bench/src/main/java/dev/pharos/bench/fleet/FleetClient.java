@@ -41,8 +41,8 @@ final class FleetClient {
     private volatile boolean isStopped;
 
     /**
-     * Connects. The version counts the replacements in the service, and is 0 for the first
-     * instances.
+     * Connects to a node. {@code version} is the number of this replacement within its service, or
+     * 0 for an original instance.
      */
     FleetClient(Fleet fleet, int number, int version, String token) throws Exception {
         this.fleet = fleet;

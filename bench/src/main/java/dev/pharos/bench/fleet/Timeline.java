@@ -23,7 +23,7 @@ final class Timeline {
     }
 
     /**
-     * Records that a subscriber knew {@code before} changes, and knows {@code after} changes now.
+     * Records that a subscriber has received the changes from {@code before} up to {@code after}.
      */
     synchronized void received(int before, int after) {
         for (int change = Math.max(0, before); change < Math.min(after, changes()); change++) {
