@@ -62,7 +62,9 @@ export default function LocksPage() {
         ]}
       />
       <p className="muted">
-        {t('A holder that has disconnected has no address. Without a leader, the time left is unknown.')}
+        {t(
+          'The address is missing if the holder has disconnected or its node does not answer. Without a leader, the time left is unknown.',
+        )}
       </p>
     </>
   );

@@ -33,16 +33,16 @@ const NAMESPACE_EXISTS = 22002;
 const idOf = (one: Namespace) => one.namespace || 'public';
 
 /**
- * Shows the number of configurations without the internal configurations. The count of the Nacos API includes them.
- * It is shown unchanged if the user may not read the namespace.
+ * Shows the number of configurations, excluding internal configurations. The Nacos API counts them, so they are
+ * subtracted here. If the user may not read the namespace, the API's count is shown.
  */
 function ConfigCount({ namespace }: { namespace: Namespace }) {
   const namespaceId = idOf(namespace);
   const isReadable = useScope().namespaces.some((one) => idOf(one) === namespaceId);
-  const filter = { namespaceId, internal: true, pageSize: 1 };
   const internal = useQuery({
-    queryKey: ['configs', 'list', filter],
-    queryFn: ({ signal }) => listConfigs(filter, signal),
+    // A key that begins with 'configs' would reload every row after each change of any configuration.
+    queryKey: ['internal configs', namespaceId, namespace.configCount],
+    queryFn: ({ signal }) => listConfigs({ namespaceId, internal: true, pageSize: 1 }, signal),
     enabled: isReadable && namespace.configCount > 0,
   });
   if (internal.isLoading) return null;
@@ -71,7 +71,7 @@ export default function NamespacesPage() {
       modal.info({
         title: t('{name} cannot be deleted yet', { name }),
         content: t(
-          'It still has {configs} {configs:configuration|configurations} and {services} {services:service|services}. Delete those first. Internal configurations of MCP servers, agents, skills and prompts count too.',
+          'It still has {configs} {configs:configuration|configurations} and {services} {services:service|services}. Delete them first. The count includes the internal configurations of MCP servers, agents, skills and prompts.',
           {
             configs,
             services: services.totalCount,
