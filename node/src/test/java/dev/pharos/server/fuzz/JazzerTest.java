@@ -13,6 +13,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Checks the law of {@link Parser} with Jazzer, which keeps the inputs that reach new code. Each
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * input. {@code -Dparser=} selects by name, {@code -Dseed=} and {@code -Dcases=} change the search.
  */
 @Tag("all")
+@Execution(ExecutionMode.CONCURRENT)
 final class JazzerTest {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int CASES = Integer.getInteger("cases", 30_000);
