@@ -80,8 +80,8 @@ public final class DiskCheck {
 
     List<Finding> run() {
         speed.sample(writes.latest());
-        // A member samples its disk more often. Its result comes first, so that the finding appears
-        // when the member reports itself as degraded.
+        // Prefer the result of the cluster member, which samples its disk more often than this
+        // check.
         Optional<Duration> slowWrite = health.flatMap(MemberHealth::slowWrite).or(speed::slowWrite);
         List<Finding> all = new ArrayList<>();
         space(folder).ifPresent(all::add);
@@ -89,7 +89,7 @@ public final class DiskCheck {
                 .map(ForeignText::of)
                 .ifPresent(
                         cause -> all.add(FindingKind.DISK_FAILED.at(folder).with("reason", cause)));
-        // A slow disk gets its own finding a few seconds later.
+        // Do not report refused writes if the disk is slow, because disk-slow explains them.
         boolean isExplained =
                 slowWrite.isPresent()
                         || speed.hasSeenSlowWrites()

@@ -85,7 +85,10 @@ final class Database implements AutoCloseable {
                 .forEach(table -> run("CREATE TABLE dump." + table + " AS SELECT * FROM " + table));
     }
 
-    /** Returns how many configurations the last {@link #dump} lacks. Mirror rows do not count. */
+    /**
+     * Returns how many current configurations are missing from the last {@link #dump}. Mirror rows
+     * with the tenant {@code public} are not counted.
+     */
     int missingInDump() {
         String keys = "SELECT data_id, group_id, tenant_id FROM %s WHERE tenant_id <> 'public'";
         return rows(keys.formatted("config_info") + " EXCEPT " + keys.formatted("dump.config_info"))

@@ -24,8 +24,9 @@ final class ModelRun {
     private static final int STEPS = 16;
 
     /**
-     * A run does not load a dump that lacks more configurations. The node would not follow the
-     * tables until an operator decides, which {@code DatabaseLossTest} covers.
+     * If a dump lacks more than this many configurations, the run takes a new dump instead of
+     * loading it. Otherwise the node could report removals-held, which {@code DatabaseLossTest}
+     * covers.
      */
     private static final int REMOVALS_MAX = 10;
 

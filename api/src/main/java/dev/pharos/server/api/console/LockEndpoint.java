@@ -24,7 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Lists the distributed locks, with what all nodes know about them. */
+/** Lists the distributed locks. Asks all nodes for the holders' addresses and the time left. */
 public record LockEndpoint(LockService locks, ClusterView view, LockFacts.Peers peers)
         implements Endpoints {
     private static final Param<String> SEARCH = text("search").about("a part of the key").or("");

@@ -38,7 +38,7 @@ public record RaftSettings(
      * Defines when a snapshot is taken. Any one of the three conditions triggers a snapshot.
      *
      * @param bytes the total size of new commands that triggers a snapshot. The threshold is never
-     *     lower than the size of the last snapshot.
+     *     lower than a quarter of the size of the last snapshot.
      * @param entries the number of new entries that triggers a snapshot
      * @param every the interval at which a snapshot is taken if there are new entries
      */

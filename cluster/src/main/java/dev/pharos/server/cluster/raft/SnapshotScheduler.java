@@ -43,10 +43,10 @@ final class SnapshotScheduler {
     private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
 
     /**
-     * The log may grow to this fraction of the snapshot. A byte of the log takes about twice as
-     * long to load as a byte of the snapshot.
+     * A snapshot is due when the log reaches the last snapshot's size divided by this number. A
+     * byte of the log takes about twice as long to load as a byte of the snapshot.
      */
-    private static final int LOG_SHARE = 4;
+    private static final int LOG_DIVISOR = 4;
 
     private static final Fault NONE =
             new Fault.Unavailable(
@@ -209,7 +209,7 @@ final class SnapshotScheduler {
         if (paused.get()) {
             return;
         }
-        long bytes = Math.max(policy.bytes(), snapshotBytes / LOG_SHARE);
+        long bytes = Math.max(policy.bytes(), snapshotBytes / LOG_DIVISOR);
         if (newBytes.get() >= bytes || newEntries.get() >= policy.entries()) {
             begin();
         }

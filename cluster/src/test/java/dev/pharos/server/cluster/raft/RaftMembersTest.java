@@ -134,7 +134,7 @@ final class RaftMembersTest {
         assertThat(first.log().group().members()).containsExactly(group.id(0), group.id(1));
     }
 
-    /** Without them, the library may never notice that the node has caught up. */
+    /** Without empty entries, the library may never notice that the node has caught up. */
     @Test
     void appendsEmptyEntriesWhileANodeCatchesUp() throws Exception {
         group = new ThreeMembersInProcess(folder, NEVER);

@@ -133,7 +133,7 @@ public final class LockService implements AutoCloseable {
         return machine.view();
     }
 
-    /** Returns what this node knows about the locks with these numbers, in the same order. */
+    /** Returns the {@link #facts(Lock)} of the locks with these numbers, in the same order. */
     public CompletionStage<List<LockFacts>> facts(List<Long> numbers) {
         return CompletableFuture.supplyAsync(
                 () -> {
@@ -147,7 +147,7 @@ public final class LockService implements AutoCloseable {
                 runtime.tasks());
     }
 
-    /** Returns what this node knows about a lock. */
+    /** Returns the holder's address and application and the time left, if this node knows them. */
     public LockFacts facts(Lock lock) {
         Optional<Caller> holder =
                 lock.lease()

@@ -19,7 +19,7 @@ public record LockFacts(String ip, String app, long remainingMillis) {
         CompletionStage<List<LockFacts>> ask(NodeId node, List<Long> numbers);
     }
 
-    /** Adds what another node knows. */
+    /** Merges the answers of two nodes. */
     public LockFacts plus(LockFacts other) {
         LockFacts holder = ip.isEmpty() ? other : this;
         return new LockFacts(
