@@ -130,8 +130,9 @@ final class GrpcTraffic {
                                 + "\"receivedGroupKeys\":["
                                 + names
                                 + "]}");
-        for (Wire wire : callers.connect(overfilling(count * 1000))) {
-            new GrpcWire(wire).openWindows().setUp().request(watch).response();
+        // Each client connects when it has its turn, because the node closes a silent connection.
+        for (int i = overfilling(count * 1000); i > 0; i--) {
+            new GrpcWire(callers.connect()).openWindows().setUp().request(watch).response();
         }
     }
 
