@@ -293,12 +293,16 @@ record ApiSteps(Api api, Model model, Choices choose) {
 
     private String setPassword(String user) {
         String password = choose.of("first", "second");
-        boolean isNew = model.users.put(user, password) == null;
+        String before = model.users.put(user, password);
+        boolean isNew = before == null;
         api.request(isNew ? "POST" : "PUT", "/v3/auth/user")
                 .with("username", user)
                 .with(isNew ? "password" : "newPassword", password)
                 .send()
                 .expect(true);
+        if (password.equals(before)) {
+            api.acknowledged().clear(); // Nothing has changed, so the audit gets no entry.
+        }
         return "set password of " + user + " to " + password;
     }
 
