@@ -42,7 +42,8 @@ function ConfigCount({ namespace }: { namespace: Namespace }) {
   const internal = useQuery({
     // A key that begins with 'configs' would reload every row after each change of any configuration.
     queryKey: ['internal configs', namespaceId, namespace.configCount],
-    queryFn: ({ signal }) => listConfigs({ namespaceId, internal: true, pageSize: 1 }, signal),
+    queryFn: ({ signal }) =>
+      listConfigs({ namespaceId, internal: true, pageNo: 1, pageSize: 1 }, signal),
     enabled: isReadable && namespace.configCount > 0,
   });
   if (internal.isLoading) return null;
