@@ -33,10 +33,15 @@ final class LargeRequestsFaultIT {
     private static final int FILE_BYTES = 1_000_000;
     private static final int AT_ONCE = 20;
 
-    /** The test reads the responses one by one, so the last response may wait for minutes. */
+    /**
+     * The test reads the responses one by one, so the last response may wait for minutes. The
+     * imports also wait for each other in the Raft log.
+     */
     private final NodeProcess node =
             NodeProcess.start(
-                    Path.of("target", "fault", "large"), "--set", "pharos.http.write-timeout=10m");
+                    Path.of("target", "fault", "large"),
+                    "--set=pharos.http.write-timeout=10m",
+                    "--set=pharos.log.write-timeout=5m");
 
     private final TestHttp http = new TestHttp();
 

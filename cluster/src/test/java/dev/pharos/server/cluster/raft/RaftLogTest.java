@@ -132,6 +132,21 @@ final class RaftLogTest {
     }
 
     @Test
+    void reportsNoMissingLeaderWhenABarrierWaitsForASlowStateMachine() throws Exception {
+        RecordingState recordingState = new RecordingState();
+        try (RaftLog log = start(recordingState, Duration.ofSeconds(2), NEVER)) {
+            CompletableFuture<Void> stall = recordingState.stall();
+            try {
+                var _ = log.append(remove("a"));
+                await().until(() -> recordingState.applied().contains("a"));
+                assertThat(fault(log.barrier())).isInstanceOf(Fault.Unavailable.class);
+            } finally {
+                stall.complete(null);
+            }
+        }
+    }
+
+    @Test
     void refusesCommandsWhenTheQueueHasTooManyBytes() throws Exception {
         RaftSettings settings = settings(new RaftSettings.QueueLimits(100, 1000), LONG, NEVER);
         try (RaftLog log = start(new RecordingState(), settings)) {

@@ -30,7 +30,14 @@ public final class RecordingState implements CommitHandler, SnapshotSource {
     private final List<String> applied = new CopyOnWriteArrayList<>();
     private volatile int restored;
     private volatile String obstacle = "";
+    private volatile CompletableFuture<Void> stall = CompletableFuture.completedFuture(null);
     private final AtomicInteger images = new AtomicInteger();
+
+    /** Blocks the thread that applies the next command, until the returned future is completed. */
+    CompletableFuture<Void> stall() {
+        stall = new CompletableFuture<>();
+        return stall;
+    }
 
     public List<String> applied() {
         return applied;
@@ -64,6 +71,7 @@ public final class RecordingState implements CommitHandler, SnapshotSource {
                 throw new IllegalStateException("poisoned");
             }
             applied.add(remove.namespace().id());
+            stall.join();
         }
         return CommitHandler.typed(
                 CompletableFuture.completedStage(new ConfigOutcome.Done(applied.size())));

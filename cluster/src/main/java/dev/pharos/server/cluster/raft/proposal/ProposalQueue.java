@@ -55,7 +55,7 @@ public final class ProposalQueue {
     private static final int IN_FLIGHT_MAX = 2;
     private static final int COMMANDS_MAX = 1 << 10;
     private static final long ENTRY_BYTES = 1 << 20;
-    private static final Fault UNANSWERED =
+    static final Fault UNANSWERED =
             new Fault.Unavailable(
                     new Phrase("the replicated log cannot commit writes at the moment"),
                     new Phrase("try again in a moment"));

@@ -56,10 +56,15 @@ public final class ReadIndexBarrier {
             reply.completeExceptionally(new FaultException(now));
             return;
         }
+        long timeoutMillis = runtime.steadyMillis() + timeout.toMillis();
         requestReadIndex(
                 ok -> {
                     if (ok) {
                         reply.complete(null);
+                    } else if (runtime.steadyMillis() >= timeoutMillis
+                            && leaderTracker.reachableLeader().isPresent()) {
+                        // The log is slow, for example because this node has many entries to apply.
+                        reply.completeExceptionally(new FaultException(ProposalQueue.UNANSWERED));
                     } else if (runtime.steadyMillis() < untilMillis) {
                         retryLater(() -> await(reply, untilMillis));
                     } else {
