@@ -154,9 +154,13 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
     }
 
     void watchDatabase(Duration least, String first, String further) {
+        watchDatabase(least, List.of(first), further);
+    }
+
+    private void watchDatabase(Duration least, List<String> faults, String further) {
         watchAll(
                 least,
-                new Expected(first, further + "|safeguard-not-stored .*|" + inTrouble(0, 1, 2)));
+                new Expected(faults, further + "|safeguard-not-stored .*|" + inTrouble(0, 1, 2)));
     }
 
     List<NodeProcess> kill(int... places) {
@@ -330,7 +334,10 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
         copy(earlier, database.dataFolder());
         database.restart();
         doctors.allowFromNowOn("changes-lost .*");
-        watchDatabase(BRIEF, "(changes-lost|removals-held) .*", "database-unreachable .*");
+        // The older copies can put the link out of sync, and that finding has the higher impact.
+        String lost = "(changes-lost|removals-held) .*";
+        watchDatabase(
+                BRIEF, List.of(lost, lost + "|link-not-in-sync .*"), "database-unreachable .*");
     }
 
     private static void copy(Path from, Path to) throws IOException {
