@@ -248,6 +248,8 @@ final class ConfigModel implements AutoCloseable {
             move.eventually(() -> assertThat(move.there.content(SECRET)).isEqualTo(secret));
         }
         publish(move.here, SECRET, "");
+        // After a turn of the direction, the link would no longer copy this removal.
+        move.eventually(() -> assertThat(move.there.content(SECRET)).isEmpty());
     }
 
     /**

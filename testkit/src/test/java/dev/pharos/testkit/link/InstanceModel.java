@@ -133,10 +133,8 @@ final class InstanceModel implements AutoCloseable {
 
     private void start(Visitor side, Address address) {
         App before = address.apps.get(side);
-        // A copy that takes the address in between would undo the edit.
-        boolean isAlone =
-                address.apps.size() == 1 && !address.unsettled.contains(move.opposite(side));
-        boolean staysOffline = before != null && isAlone && !before.allowed().contains(true);
+        boolean staysOffline =
+                before != null && isAlone(side, address) && !before.allowed().contains(true);
         if (move.random.nextBoolean()) {
             stop(side, address);
         }
@@ -153,6 +151,14 @@ final class InstanceModel implements AutoCloseable {
         move.log("start %s %s with weight %s and note %s", address, side, app.weight(), app.note());
         address.apps.put(side, app);
         register(side, address, app);
+    }
+
+    /**
+     * Returns whether no copy can take the address while the application on this side is away. Such
+     * a copy would undo the edits of the instance.
+     */
+    private boolean isAlone(Visitor side, Address address) {
+        return address.apps.size() == 1 && !address.unsettled.contains(move.opposite(side));
     }
 
     private void register(Visitor side, Address address, App app) {
@@ -185,12 +191,19 @@ final class InstanceModel implements AutoCloseable {
     }
 
     /**
-     * Registers the ephemeral instances again, as their clients do after a server has restarted.
+     * Registers the ephemeral instances again, as their clients do after a server has restarted. An
+     * embedded node forgets these instances when it stops.
      */
     void registerAgain(Visitor side) {
-        addresses.stream()
-                .filter(one -> !one.isPersistent() && one.apps.containsKey(side))
-                .forEach(one -> register(side, one, one.apps.get(side)));
+        for (Address address : addresses) {
+            App app = address.apps.get(side);
+            if (app != null && !address.isPersistent()) {
+                if (!isAlone(side, address)) {
+                    app.allowed().addAll(List.of(app.weight(), true, app.note()));
+                }
+                register(side, address, app);
+            }
+        }
     }
 
     /** Edits an instance in the console of the side where it is registered. */
