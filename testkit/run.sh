@@ -32,7 +32,7 @@ esac
 path=$(testkit/programs.sh $databases) || :
 PATH=${path:-$PATH}
 
-phrase "building and testing; all main tests take about 15 minutes on two cores"
+phrase "building and testing; all main tests take 15 to 25 minutes on two cores"
 # Otherwise reports of deleted tests would be counted.
 tables='testkit/target/clients.txt testkit/target/fault-run/table.md'
 # shellcheck disable=SC2086

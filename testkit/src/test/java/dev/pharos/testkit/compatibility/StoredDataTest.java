@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StoredDataTest {
     private static final Path STORED = Path.of("src", "test", "resources", "compatibility");
     private static final Path FORMAT_1 = STORED.resolve("format-1").toAbsolutePath();
+
+    private static final int LAST_FORMAT = 4;
 
     /** Password of all users from format 2 on. */
     private static final String PASSWORD = "Kept-password-1";
@@ -66,7 +69,7 @@ final class StoredDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 3, 4})
+    @ValueSource(ints = LAST_FORMAT)
     void opensADataFolderAndBackups(int format) throws Exception {
         Path embedded = stored(format, "embedded");
         try (NodeProcess node =
@@ -85,7 +88,7 @@ final class StoredDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 3, 4})
+    @ValueSource(ints = LAST_FORMAT)
     void opensMysql(int format) throws Exception {
         try (MariaDb server = MariaDb.start(NODES.resolve("database-" + format))) {
             // The first line is for MariaDB's own client.
@@ -96,11 +99,19 @@ final class StoredDataTest {
         }
     }
 
+    @Tag("all")
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void opensTheDataOfAnOlderFormat(int format) throws Exception {
+        opensADataFolderAndBackups(format);
+        opensMysql(format);
+    }
+
     @Test
     void opensPostgresql() throws Exception {
         try (PostgreSql server = PostgreSql.start(NODES.resolve("database-postgresql"))) {
             opensADatabase(
-                    4,
+                    LAST_FORMAT,
                     server,
                     dump -> {
                         server.recreate("nacos");

@@ -31,13 +31,13 @@ final class ManualTest {
     static final List<String> SHORT =
             List.of(
                     "docs/install.md",
-                    "docs/concepts.md",
-                    "docs/security.md",
                     "docs/troubleshooting.md",
                     "docs/reference.md",
                     "docs/mcp.md");
     static final List<String> LONG =
             List.of(
+                    "docs/concepts.md",
+                    "docs/security.md",
                     "docs/changes.md",
                     "docs/backup.md",
                     "docs/upgrade.md",

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,12 +50,14 @@ final class LinkLaws {
     }
 
     @Test
+    @Tag("all")
     void overHttp() throws Exception {
         assumeTrue(LinkedPair.isOtherPharos(), "a Nacos 2 is linked over gRPC");
         play(SEED + 1000, true, "", Map.of());
     }
 
     @Test
+    @Tag("all")
     void withADatabase() throws Exception {
         try (MariaDb server = MariaDb.start(folder.resolve("database"))) {
             NacosDatabase.create(server);

@@ -36,10 +36,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StoreLaws {
 
     /**
-     * Seeds 10 to 14 mix all features and faults. Each of them uses a different store. Seed 5 has
-     * no reviews.
+     * Seed 10 mixes all features and faults in the data folder, and seed 13 in the tables of Nacos
+     * 2.5. Seeds 6, 7 and 9 are short runs in the tables of the other versions.
      */
-    private static final List<Long> SEEDS = List.of(5L, 10L, 11L, 12L, 13L, 14L);
+    private static final List<Long> SEEDS = List.of(6L, 7L, 9L, 10L, 13L);
 
     private static final int BLOCK = 105;
     private static final int MANY_POSTGRESQL = 120;
@@ -51,7 +51,13 @@ final class StoreLaws {
 
     @Test
     void readsEqualTheModel() throws Exception {
-        each(Stream.concat(SEEDS.stream(), ONCE_BROKEN.stream()));
+        each(SEEDS.stream());
+    }
+
+    @Test
+    @Tag("all")
+    void readsEqualTheModelWithSeedsThatOnceFailed() throws Exception {
+        each(ONCE_BROKEN.stream());
     }
 
     /** Runs blocks of seeds side by side, because a seed mostly waits for its node. */
