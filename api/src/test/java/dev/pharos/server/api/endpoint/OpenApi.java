@@ -206,7 +206,8 @@ public final class OpenApi {
                     case PARAMETER, PARAMETER_OR_JSON, FILE, BODY -> "query";
                 };
         json.text("name", field.name()).text("in", place);
-        if (isRequired) {
+        // OpenAPI does not allow an optional path parameter.
+        if (isRequired || field.place() == Place.PATH) {
             json.flag("required", true);
         }
         json.object("schema", schema -> schema(schema, field));
