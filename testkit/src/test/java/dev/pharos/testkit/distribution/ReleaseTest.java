@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ReleaseTest {
     private static final Pattern CURL = Pattern.compile("^ *curl .*:8848/.*$", Pattern.MULTILINE);
     private static final Pattern PURL =
-            Pattern.compile("\"purl\" ?: \"pkg:maven/[^/]+/([^@]+)@([^?]+)\\?");
+            Pattern.compile("\"purl\" ?: \"pkg:maven/[^/]+/([^@]+)@([^?]+)\\?type=jar");
     private static final String WITHOUT_MAVEN =
             """
         mkdir path && for folder in $(echo "$PATH" | tr : ' '); do
