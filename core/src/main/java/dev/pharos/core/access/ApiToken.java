@@ -1,6 +1,7 @@
 package dev.pharos.core.access;
 
 import dev.pharos.core.config.Configuration.AuditStamp;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -35,6 +36,11 @@ public record ApiToken(
 
     public boolean isExpired(long nowMillis) {
         return expiresMillis != 0 && nowMillis >= expiresMillis;
+    }
+
+    /** Returns the time of the expiry in whole seconds, for messages. */
+    public Instant expiry() {
+        return Instant.ofEpochSecond(expiresMillis / 1000);
     }
 
     ApiToken with(Use use) {

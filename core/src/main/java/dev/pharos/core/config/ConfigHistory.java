@@ -205,10 +205,7 @@ final class ConfigHistory {
      * much memory as the rows themselves.
      */
     private List<HistoryRow> byAge() {
-        return rows.values().stream()
-                .flatMap(List::stream)
-                .sorted(Comparator.comparingLong(HistoryRow::number))
-                .toList();
+        return all().stream().sorted(Comparator.comparingLong(HistoryRow::number)).toList();
     }
 
     /** Keeps the newest {@code kept} rows of a configuration, and removes the rest. */

@@ -52,16 +52,6 @@ public record ConfigView(
                                 found.content(), Optional.empty(), found.modified().atMillis()));
     }
 
-    /**
-     * Returns the md5 of the version that a reader gets, or {@link ConfigContent#NO_MD5} if no
-     * version applies to the reader.
-     */
-    public String md5(ConfigReader reader) {
-        return select(reader)
-                .map(selected -> selected.content().md5())
-                .orElse(ConfigContent.NO_MD5);
-    }
-
     /** Returns whether all readers get the same content as before, so that no push is needed. */
     public boolean hasSameContent(ConfigView before) {
         return versions().equals(before.versions());

@@ -7,7 +7,6 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +49,11 @@ public final class ImmutableTreeMap<K extends Comparable<? super K>, V> {
             this.left = left;
             this.right = right;
             this.size = ImmutableTreeMap.size(left) + ImmutableTreeMap.size(right) + 1;
+        }
+
+        /** Returns a node with the same entry and with other children. */
+        Node<K, V> with(@Nullable Node<K, V> less, @Nullable Node<K, V> more) {
+            return new Node<>(key, value, less, more);
         }
     }
 
@@ -221,41 +225,25 @@ public final class ImmutableTreeMap<K extends Comparable<? super K>, V> {
                 return rotatedRight(middle, left, right);
             }
         }
-        return new Node<>(middle.key, middle.value, left, right);
+        return middle.with(left, right);
     }
 
     private static <K, V> Node<K, V> rotatedLeft(
             Node<K, V> middle, @Nullable Node<K, V> left, Node<K, V> right) {
         Node<K, V> inner = right.left;
         if (inner == null || inner.size < RATIO * size(right.right)) {
-            return new Node<>(
-                    right.key,
-                    right.value,
-                    new Node<>(middle.key, middle.value, left, inner),
-                    right.right);
+            return right.with(middle.with(left, inner), right.right);
         }
-        return new Node<>(
-                inner.key,
-                inner.value,
-                new Node<>(middle.key, middle.value, left, inner.left),
-                new Node<>(right.key, right.value, inner.right, right.right));
+        return inner.with(middle.with(left, inner.left), right.with(inner.right, right.right));
     }
 
     private static <K, V> Node<K, V> rotatedRight(
             Node<K, V> middle, Node<K, V> left, @Nullable Node<K, V> right) {
         Node<K, V> inner = left.right;
         if (inner == null || inner.size < RATIO * size(left.left)) {
-            return new Node<>(
-                    left.key,
-                    left.value,
-                    left.left,
-                    new Node<>(middle.key, middle.value, inner, right));
+            return left.with(left.left, middle.with(inner, right));
         }
-        return new Node<>(
-                inner.key,
-                inner.value,
-                new Node<>(left.key, left.value, left.left, inner.left),
-                new Node<>(middle.key, middle.value, inner.right, right));
+        return inner.with(left.with(left.left, inner.left), middle.with(inner.right, right));
     }
 
     private static <K extends Comparable<? super K>, V> void compare(
@@ -308,12 +296,10 @@ public final class ImmutableTreeMap<K extends Comparable<? super K>, V> {
         }
         if (order < 0) {
             Split<K, V> left = split(node.left, key);
-            return new Split<>(
-                    left.less, left.same, new Node<>(node.key, node.value, left.more, node.right));
+            return new Split<>(left.less, left.same, node.with(left.more, node.right));
         }
         Split<K, V> right = split(node.right, key);
-        return new Split<>(
-                new Node<>(node.key, node.value, node.left, right.less), right.same, right.more);
+        return new Split<>(node.with(node.left, right.less), right.same, right.more);
     }
 
     private static final class Values<K, V> extends AbstractList<V> {
@@ -373,9 +359,6 @@ public final class ImmutableTreeMap<K extends Comparable<? super K>, V> {
 
         @Override
         public V next() {
-            if (path.isEmpty()) {
-                throw new NoSuchElementException();
-            }
             Node<K, V> current = path.pop();
             descend(current.right);
             return current.value;

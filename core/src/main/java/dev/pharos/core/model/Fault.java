@@ -48,10 +48,6 @@ public sealed interface Fault {
         Topic(Phrase word) {
             this.word = word;
         }
-
-        private Phrase word() {
-            return word;
-        }
     }
 
     /** A value that the caller sent is invalid. */
@@ -94,7 +90,7 @@ public sealed interface Fault {
     /** The requested object does not exist. */
     record NotFound(Topic topic, Phrase kind, Phrase name) implements Fault {
         public NotFound(Topic topic, Object name) {
-            this(topic, topic.word(), Phrase.of(name));
+            this(topic, topic.word, Phrase.of(name));
         }
 
         public NotFound(Phrase kind, Object name) {
@@ -118,7 +114,7 @@ public sealed interface Fault {
         }
 
         public FailedPrecondition(Topic topic, Object name, Phrase reason) {
-            this(topic, topic.word(), Phrase.of(name), reason);
+            this(topic, topic.word, Phrase.of(name), reason);
         }
 
         public FailedPrecondition(Phrase kind, Object name, Phrase reason) {

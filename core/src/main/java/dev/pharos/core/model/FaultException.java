@@ -47,6 +47,10 @@ public final class FaultException extends RuntimeException implements Phrase.Sou
         return new FaultException(new Fault.NotFound(topic, name));
     }
 
+    public static FaultException notFound(ConfigKey key) {
+        return notFound(new Phrase("configuration"), key);
+    }
+
     public static FaultException tooLarge(Object field, long size, long limit) {
         return new FaultException(new Fault.TooLarge(field, size, limit));
     }
@@ -74,5 +78,9 @@ public final class FaultException extends RuntimeException implements Phrase.Sou
         if (size > limit) {
             throw tooLarge(field, size, limit);
         }
+    }
+
+    public static FaultException unauthenticated(Phrase reason) {
+        return new FaultException(new Fault.Unauthenticated(reason));
     }
 }

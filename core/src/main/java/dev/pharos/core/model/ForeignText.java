@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Translates a message that arrives in English only. Such messages come from the operating system,
@@ -234,23 +233,20 @@ public final class ForeignText {
 
     /** Returns the cause and the quoted message. It searches only when a translation is needed. */
     private static Phrase explain(String message, String evidence) {
-        Phrase quotation = new Phrase("original message: \"{message}\"").with("message", message);
-        Function<Cause, Phrase> named =
-                one ->
-                        one.signs().contains(message.toLowerCase(Locale.ROOT))
-                                ? one.name()
-                                : one.name()
-                                        .plus(
-                                                new Phrase(" ({quotation})")
-                                                        .with("quotation", quotation));
         return message.isBlank()
                 ? Phrase.of(message)
-                : Phrase.computed(
-                        language ->
-                                language.text(
-                                        find(message)
-                                                .or(() -> find(evidence))
-                                                .map(named)
-                                                .orElse(quotation)));
+                : Phrase.computed(language -> language.text(explanation(message, evidence)));
+    }
+
+    private static Phrase explanation(String message, String evidence) {
+        Phrase quotation = new Phrase("original message: \"{message}\"").with("message", message);
+        Optional<Cause> cause = find(message).or(() -> find(evidence));
+        if (cause.isEmpty()) {
+            return quotation;
+        }
+        Phrase name = cause.get().name();
+        return cause.get().signs().contains(message.toLowerCase(Locale.ROOT))
+                ? name
+                : name.plus(new Phrase(" ({quotation})").with("quotation", quotation));
     }
 }

@@ -134,16 +134,12 @@ public final class Phrase {
                 language ->
                         parts.stream()
                                 .map(language::text)
-                                .reduce(
-                                        (start, next) ->
-                                                start
-                                                        + (!language.isEnglish()
-                                                                        && WIDE_END.matcher(start)
-                                                                                .find()
-                                                                ? ""
-                                                                : " ")
-                                                        + next)
+                                .reduce((start, next) -> start + spaceAfter(start, language) + next)
                                 .orElse(""));
+    }
+
+    private static String spaceAfter(String sentence, Language language) {
+        return !language.isEnglish() && WIDE_END.matcher(sentence).find() ? "" : " ";
     }
 
     /** Joins the values with a separator. */

@@ -37,16 +37,14 @@ public record Instance(
 
     /** Returns a healthy, enabled, ephemeral instance with the default id. */
     public static Instance at(ServiceName service, String ip, int port) {
+        return at(service, new Address(ip, port, DEFAULT_CLUSTER));
+    }
+
+    /** Works like {@link #at(ServiceName, String, int)}, in the cluster of the address. */
+    public static Instance at(ServiceName service, Address at) {
+        String id = defaultId(at.ip, at.port, at.cluster, service);
         return new Instance(
-                ip,
-                port,
-                DEFAULT_CLUSTER,
-                1.0,
-                true,
-                true,
-                true,
-                Collections.emptyMap(),
-                defaultId(ip, port, DEFAULT_CLUSTER, service));
+                at.ip, at.port, at.cluster, 1.0, true, true, true, Collections.emptyMap(), id);
     }
 
     /** Returns the default instance id, in the same format as Nacos. */

@@ -32,6 +32,10 @@ public record InstanceCluster(
                 + MemorySize.of(metadata);
     }
 
+    public boolean hasHealthCheck() {
+        return !checker.type().equals(HealthChecker.NONE.type());
+    }
+
     /**
      * Returns a cluster with the default health check, which opens a TCP connection to the port of
      * each instance.

@@ -7,7 +7,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -123,9 +122,6 @@ public final class InstanceList extends AbstractList<Instance> {
 
         @Override
         public Instance next() {
-            if (!hasNext()) {
-                throw new NoSuchElementException();
-            }
             return first.hasNext() ? first.next() : second.next();
         }
     }

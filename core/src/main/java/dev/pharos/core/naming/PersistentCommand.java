@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /**
  * A durable change of services, persistent instances, instance overrides or naming settings. The
@@ -73,109 +72,62 @@ public sealed interface PersistentCommand extends Command<Outcome> {
 
         @Override
         default Declaration declaration() {
+            boolean isRoutine =
+                    this instanceof Persist
+                            || this instanceof Unpersist
+                            || this instanceof MarkHealth;
+            Right right = new Right.Write(Resource.of(service()));
+            return new Declaration(FIRST, right, isRoutine ? LOG_FILE : TRAIL, this::line);
+        }
+
+        private Object line() {
             return switch (this) {
                 case Persist(_, Instance instance) ->
                         logged(
                                 "register",
-                                () -> listed(List.of(instance.address())) + " ephemeral=false");
+                                listed(List.of(instance.address())) + " ephemeral=false");
                 case Unpersist(_, String ip, int port) ->
-                        logged(
-                                "deregister",
-                                () -> " instance=" + ip + ":" + port + " ephemeral=false");
+                        logged("deregister", " instance=" + ip + ":" + port + " ephemeral=false");
                 case MarkHealth(_, Instance.Address target, boolean healthy) ->
-                        logged(
-                                "mark-health",
-                                () -> listed(List.of(target)) + " healthy=" + healthy);
-                case CreateService(ServiceName service, _) ->
-                        audited(
-                                () ->
-                                        new Phrase("create-service service={service}")
-                                                .with("service", service));
-                case UpdateService(ServiceName service, _) ->
-                        audited(
-                                () ->
-                                        new Phrase("update-service service={service}")
-                                                .with("service", service));
-                case RemoveService(ServiceName service) ->
-                        audited(
-                                () ->
-                                        new Phrase("remove-service service={service}")
-                                                .with("service", service));
-                case UpdateCluster(ServiceName service, InstanceCluster cluster) ->
-                        audited(
-                                () ->
-                                        new Phrase(
-                                                        "update-cluster service={service}"
-                                                                + " cluster={cluster}")
-                                                .with("service", service)
-                                                .with("cluster", cluster.name()));
+                        logged("mark-health", listed(List.of(target)) + " healthy=" + healthy);
+                case CreateService _ -> about(new Phrase("create-service service={service}"));
+                case UpdateService _ -> about(new Phrase("update-service service={service}"));
+                case RemoveService _ -> about(new Phrase("remove-service service={service}"));
+                case UpdateCluster(_, InstanceCluster cluster) ->
+                        about(new Phrase("update-cluster service={service} cluster={cluster}"))
+                                .with("cluster", cluster.name());
                 case OverrideInstances all when all.override().equals(InstanceOverride.NONE) ->
-                        audited(
-                                () ->
-                                        about(
-                                                new Phrase(
-                                                        "remove-override service={service}"
-                                                                + " {instances}"),
-                                                all.targets()));
+                        about(new Phrase("remove-override service={service} {instances}"))
+                                .with("instances", describe(all.targets()));
                 case OverrideInstances all ->
-                        audited(
-                                () ->
-                                        about(
-                                                overriding(
-                                                        all.override().enabled(),
-                                                        all.override().weight()),
-                                                all.targets()));
+                        about(overriding(all.override().enabled(), all.override().weight()))
+                                .with("instances", describe(all.targets()));
                 case AdjustOverride adjust ->
-                        audited(
-                                () ->
-                                        about(
-                                                overriding(adjust.enabled(), adjust.weight()),
-                                                List.of(adjust.target())));
+                        about(overriding(adjust.enabled(), adjust.weight()))
+                                .with("instances", describe(List.of(adjust.target())));
                 case MergeMetadata merge ->
-                        audited(
-                                () ->
-                                        about(
-                                                        new Phrase(
-                                                                "merge-metadata service={service}"
-                                                                        + " {instances}"
-                                                                        + " keys={keys}"),
-                                                        merge.targets())
-                                                .with("keys", merge.metadata().size()));
-                case DropMetadata drop ->
-                        audited(
-                                () ->
-                                        about(
-                                                        new Phrase(
-                                                                "drop-metadata service={service}"
-                                                                        + " {instances}"
-                                                                        + " keys={keys}"),
-                                                        drop.targets())
-                                                .with("keys", drop.keys().size()));
-                case RemoveOverrides remove ->
-                        audited(
-                                () ->
+                        about(
                                         new Phrase(
-                                                        "forget-overrides service={service}"
-                                                                + " instances={count}")
-                                                .with("service", service())
-                                                .with("count", remove.expected().size()));
+                                                "merge-metadata service={service} {instances}"
+                                                        + " keys={keys}"))
+                                .with("instances", describe(merge.targets()))
+                                .with("keys", merge.metadata().size());
+                case DropMetadata drop ->
+                        about(new Phrase("drop-metadata service={service} {instances} keys={keys}"))
+                                .with("instances", describe(drop.targets()))
+                                .with("keys", drop.keys().size());
+                case RemoveOverrides remove ->
+                        about(new Phrase("forget-overrides service={service} instances={count}"))
+                                .with("count", remove.expected().size());
             };
         }
 
-        private Declaration logged(String verb, Supplier<String> rest) {
-            return new Declaration(
-                    FIRST,
-                    new Right.Write(Resource.of(service())),
-                    LOG_FILE,
-                    () -> verb + " service=" + service() + rest.get());
+        private String logged(String verb, String rest) {
+            return verb + " service=" + service() + rest;
         }
 
-        private Declaration audited(Supplier<Phrase> line) {
-            return new Declaration(FIRST, new Right.Write(Resource.of(service())), TRAIL, line);
-        }
-
-        private Phrase about(Phrase template, List<Instance.Address> targets) {
-            return template.with("service", service()).with("instances", describe(targets));
+        private Phrase about(Phrase template) {
+            return template.with("service", service());
         }
     }
 
@@ -296,17 +248,14 @@ public sealed interface PersistentCommand extends Command<Outcome> {
      * instances}.
      */
     private static Phrase overriding(Optional<Boolean> enabled, Optional<Double> weight) {
-        Phrase template =
-                enabled.map(
-                                isOn ->
-                                        isOn
-                                                ? new Phrase(
-                                                        "override service={service} {instances}"
-                                                                + " enabled=true{weight}")
-                                                : new Phrase(
-                                                        "override service={service} {instances}"
-                                                                + " enabled=false{weight}"))
-                        .orElse(new Phrase("override service={service} {instances}{weight}"));
+        Phrase template;
+        if (enabled.isEmpty()) {
+            template = new Phrase("override service={service} {instances}{weight}");
+        } else if (enabled.get()) {
+            template = new Phrase("override service={service} {instances} enabled=true{weight}");
+        } else {
+            template = new Phrase("override service={service} {instances} enabled=false{weight}");
+        }
         return template.with(
                 "weight",
                 weight.map(value -> new Phrase(" weight={weight}").with("weight", value))

@@ -50,18 +50,19 @@ public record ServiceView(
 
     private FaultException missing(Instance.Address at) {
         String place =
-                at.ip()
-                        + ":"
-                        + at.port()
-                        + " in the cluster "
-                        + at.cluster()
-                        + " of the service "
-                        + name.grouped();
+                "%s:%s in the cluster %s of the service %s"
+                        .formatted(at.ip(), at.port(), at.cluster(), name.grouped());
         return new FaultException(new Fault.NotFound(Topic.INSTANCE, place));
     }
 
     /** Returns the number of instances that can receive calls. */
     public long callableCount() {
         return instances().stream().filter(Instance::isCallable).count();
+    }
+
+    /** Returns the settings of a cluster of instances, or the defaults if none are stored. */
+    public InstanceCluster cluster(String cluster) {
+        InstanceCluster stored = definitionOrDefault().clusters().get(cluster);
+        return stored == null ? InstanceCluster.withDefaults(cluster) : stored;
     }
 }

@@ -44,7 +44,12 @@ final class ConfigStateLaws {
                     configState.apply(publish(key, "base", Optional.empty(), Optional.empty()));
                     Optional<String> read =
                             Optional.of(
-                                    configState.view(key).orElseThrow().md5(ConfigReader.at("")));
+                                    configState
+                                            .view(key)
+                                            .orElseThrow()
+                                            .select(ConfigReader.at(""))
+                                            .map(selected -> selected.content().md5())
+                                            .orElse(ConfigContent.NO_MD5));
                     int succeeded = 0;
                     for (int writer = 0; writer < 5; writer++) {
                         ConfigOutcome outcome =

@@ -15,7 +15,6 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -30,6 +29,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -57,7 +57,12 @@ public final class ConfigStateMachine implements ConfigReplica {
     private final PushDispatcher dispatcher;
     private final ConfigHistoryStore configHistoryStore;
     private final SingleWriterQueue queue;
-    private final PublishedViews<ConfigKey, ConfigView> publishedViews = new PublishedViews<>();
+    private final Map<ConfigKey, EncodedValue<ConfigView>> views = new ConcurrentHashMap<>();
+
+    /** The same views in the order of their keys. Lookups use the faster hash map. */
+    private final NavigableMap<ConfigKey, EncodedValue<ConfigView>> ordered =
+            new ConcurrentSkipListMap<>();
+
     private final Map<ConfigKey, List<HistoryRow>> history = new ConcurrentHashMap<>();
 
     /** The views of the {@code cipher-} configurations before decryption. */
@@ -101,7 +106,7 @@ public final class ConfigStateMachine implements ConfigReplica {
         if (isOn) {
             LOG.info(
                     "loaded {} configurations, {} with a history, {} namespaces",
-                    publishedViews.all().size(),
+                    views.size(),
                     history.size(),
                     namespaces.size());
         }
@@ -114,10 +119,6 @@ public final class ConfigStateMachine implements ConfigReplica {
 
     public CatchUpStatus catchUpStatus() {
         return catchUp;
-    }
-
-    Optional<Fault> staleReason() {
-        return catchUp.staleReason();
     }
 
     /**
@@ -205,7 +206,7 @@ public final class ConfigStateMachine implements ConfigReplica {
      * gray release.
      */
     public Optional<EncodedValue<ConfigView>> find(ConfigKey key) {
-        return publishedViews.find(key);
+        return Optional.ofNullable(views.get(key));
     }
 
     /** Works like {@link #find}, but returns the view without its cached encodings. */
@@ -233,21 +234,20 @@ public final class ConfigStateMachine implements ConfigReplica {
     /** Returns the configurations of a group, without their gray releases, ordered by data id. */
     public List<Configuration> formal(Namespace namespace, String group) {
         ConfigKey end = new ConfigKey(namespace, group + '\0', "");
-        return publishedViews.between(new ConfigKey(namespace, group, ""), end).stream()
+        return ordered.subMap(new ConfigKey(namespace, group, ""), end).values().stream()
                 .flatMap(view -> view.value().formal().stream())
                 .toList();
     }
 
     /** Returns the configurations of a namespace, ordered by group and data id. */
     public Collection<EncodedValue<ConfigView>> configs(Namespace namespace) {
-        return publishedViews.between(
-                new ConfigKey(namespace, "", ""),
-                new ConfigKey(new Namespace(namespace.id() + '\0'), "", ""));
+        ConfigKey end = new ConfigKey(new Namespace(namespace.id() + '\0'), "", "");
+        return ordered.subMap(new ConfigKey(namespace, "", ""), end).values();
     }
 
     /** Returns all configurations, ordered by namespace, group and data id. */
     public Collection<EncodedValue<ConfigView>> configs() {
-        return publishedViews.all();
+        return ordered.values();
     }
 
     /**
@@ -358,7 +358,9 @@ public final class ConfigStateMachine implements ConfigReplica {
             index(storedCiphers, key, now);
             now = now.map(stored -> stored.map(decryption));
         }
-        publishedViews.set(key, now.map(EncodedValue::new));
+        Optional<EncodedValue<ConfigView>> published = now.map(EncodedValue::new);
+        index(views, key, published);
+        index(ordered, key, published);
         index(withGrays, key, now.filter(view -> !view.grays().isEmpty()));
         index(withLargeContents, key, now.filter(ConfigStateMachine::hasLargeContent));
         index(history, key, Optional.of(state.history(key)).filter(rows -> !rows.isEmpty()));

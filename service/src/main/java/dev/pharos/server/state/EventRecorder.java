@@ -5,7 +5,6 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.HealthCheckState;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.core.naming.InstanceList;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.PersistentCommand;
@@ -231,7 +230,7 @@ final class EventRecorder {
      */
     private EventReason reason(PersistentCommand command, ServiceView service) {
         if (!(command instanceof PersistentCommand.MarkHealth mark)
-                || !isChecked(service, mark.target())) {
+                || !service.cluster(mark.target().cluster()).hasHealthCheck()) {
             return Plain.REQUEST_ELSEWHERE;
         }
         return checks.find(mark.service(), mark.target())
@@ -242,12 +241,6 @@ final class EventRecorder {
                                         == mark.healthy())
                 .<EventReason>map(EventReason.Checked::new)
                 .orElse(Plain.CHECK_ELSEWHERE);
-    }
-
-    private static boolean isChecked(ServiceView service, Instance.Address address) {
-        InstanceCluster cluster = service.definitionOrDefault().clusters().get(address.cluster());
-        return cluster == null
-                || !cluster.checker().type().equals(InstanceCluster.HealthChecker.NONE.type());
     }
 
     private static ClientId client(Instance.Address address) {

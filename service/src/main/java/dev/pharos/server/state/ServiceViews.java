@@ -133,18 +133,7 @@ final class ServiceViews {
         return new AbstractCollection<>() {
             @Override
             public Iterator<EncodedValue<ServiceView>> iterator() {
-                Iterator<CurrentView> next = all.iterator();
-                return new Iterator<>() {
-                    @Override
-                    public boolean hasNext() {
-                        return next.hasNext();
-                    }
-
-                    @Override
-                    public EncodedValue<ServiceView> next() {
-                        return next.next().view;
-                    }
-                };
+                return all.stream().map(current -> current.view).iterator();
             }
 
             @Override

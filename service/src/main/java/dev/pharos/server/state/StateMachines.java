@@ -89,7 +89,7 @@ public record StateMachines(
 
     /** Returns a fault if the local durable state may be outdated. */
     public Optional<Fault> staleReason() {
-        return configs.staleReason();
+        return configs.catchUpStatus().staleReason();
     }
 
     @Override

@@ -130,7 +130,7 @@ final class PushChannelFixture implements AutoCloseable {
                         naming::submit,
                         log,
                         naming,
-                        new NamingWriter.Limits("", MEMORY),
+                        new NamingWriter.Limits("", MEMORY, new NamingWriter.Share("", 100)),
                         new MemoryMonitor(new FindingRegistry(), () -> StateMemoryLimits.NONE),
                         new AccessControl(() -> AccessView.EMPTY));
         InstanceService registering = new InstanceService(runtime, validator, writer, naming);

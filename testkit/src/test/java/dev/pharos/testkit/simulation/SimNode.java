@@ -116,7 +116,10 @@ final class SimNode {
                                             replication.log(),
                                             new DirectCommandLog(stateMachines),
                                             stateMachine,
-                                            new NamingWriter.Limits("memory", 1L << 30),
+                                            new NamingWriter.Limits(
+                                                    "memory",
+                                                    1L << 30,
+                                                    new NamingWriter.Share("", 100)),
                                             new MemoryMonitor(
                                                     new FindingRegistry(),
                                                     () -> StateMemoryLimits.NONE),

@@ -72,14 +72,7 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
                 put(USER, "Moves one label of a " + noun + " to an online version")
                         .at(paths(root + "/label"))
                         .takes(name, LABEL, REQUIRED_VERSION)
-                        .confirms(
-                                r ->
-                                        change(
-                                                r,
-                                                asset ->
-                                                        asset.withLabel(
-                                                                r.get(LABEL),
-                                                                r.get(REQUIRED_VERSION)))),
+                        .confirms(this::moveLabel),
                 delete(USER, "Removes one label of a " + noun)
                         .at(paths(root + "/label"))
                         .takes(name, LABEL)
@@ -87,13 +80,7 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
                 put(USER, "Replaces the tags of a " + noun)
                         .at(paths(root + "/biz-tags"))
                         .takes(name, TAGS)
-                        .blocking(
-                                r ->
-                                        changeDetails(
-                                                r,
-                                                one ->
-                                                        one.describedAs(
-                                                                Optional.empty(), r.get(TAGS)))),
+                        .blocking(this::replaceTags),
                 delete(USER, "Removes the draft of a " + noun)
                         .at(paths(root + "/draft"))
                         .takes(name)
@@ -124,6 +111,16 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
         }
         assets.remove(request.caller(), request.get(name));
         return Results.ok();
+    }
+
+    private HttpResponse moveLabel(Request request) {
+        return change(
+                request,
+                asset -> asset.withLabel(request.get(LABEL), request.get(REQUIRED_VERSION)));
+    }
+
+    private HttpResponse replaceTags(Request request) {
+        return changeDetails(request, one -> one.describedAs(Optional.empty(), request.get(TAGS)));
     }
 
     private String submit(Request request) {

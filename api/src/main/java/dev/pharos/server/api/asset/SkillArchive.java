@@ -89,19 +89,16 @@ record SkillArchive(SkillHeader header, List<AssetFile> files) {
 
     /** Returns the version that the front matter or the file {@code _meta.json} names. */
     Optional<String> version() {
-        return header.version()
-                .or(
-                        () ->
-                                files.stream()
-                                        .filter(file -> file.path().equals("_meta.json"))
-                                        .findFirst()
-                                        .flatMap(
-                                                file ->
-                                                        Json.read(
-                                                                TextEncoding.withoutMark(
-                                                                        file.stored())))
-                                        .flatMap(json -> json.scalar("version"))
-                                        .filter(VersionNumbers::isValid));
+        return header.version().or(this::versionInMetaFile);
+    }
+
+    private Optional<String> versionInMetaFile() {
+        return files.stream()
+                .filter(file -> file.path().equals("_meta.json"))
+                .findFirst()
+                .flatMap(file -> Json.read(TextEncoding.withoutMark(file.stored())))
+                .flatMap(json -> json.scalar("version"))
+                .filter(VersionNumbers::isValid);
     }
 
     /** Returns a zip file without compression, because compressors differ between Java releases. */

@@ -168,17 +168,15 @@ public record SkillEndpoints(AssetService assets) implements Endpoints {
         HttpResponse response =
                 md5.equals(request.get(MD5))
                         ? HttpResponse.empty(304)
-                        : HttpResponse.of(
-                                        200,
-                                        "application/zip",
-                                        SkillArchive.write(name.name() + "/", skill))
-                                .withHeader(
-                                        "Content-Disposition",
-                                        "attachment;filename="
-                                                + URLEncoder.encode(name.name(), UTF_8)
-                                                + ".zip")
-                                .withHeader("X-Nacos-Skill-Resolved-Version", skill.version());
+                        : zipFile(name.name(), skill);
         return response.withHeader("ETag", '"' + md5 + '"').withHeader("X-Nacos-Skill-Md5", md5);
+    }
+
+    private static HttpResponse zipFile(String name, SkillFiles skill) {
+        String file = URLEncoder.encode(name, UTF_8) + ".zip";
+        return HttpResponse.of(200, "application/zip", SkillArchive.write(name + "/", skill))
+                .withHeader("Content-Disposition", "attachment;filename=" + file)
+                .withHeader("X-Nacos-Skill-Resolved-Version", skill.version());
     }
 
     private Page<SkillSummary> list(Request request) {
@@ -200,10 +198,8 @@ public record SkillEndpoints(AssetService assets) implements Endpoints {
         try {
             description =
                     asset.shown()
-                            .map(
-                                    one ->
-                                            SkillHeader.descriptionOf(
-                                                    assets.skill(caller, entry.name(), one)))
+                            .map(one -> assets.skill(caller, entry.name(), one))
+                            .map(SkillHeader::descriptionOf)
                             .orElse("");
         } catch (FaultException unreadable) {
             problem = Optional.of(unreadable.phrase());

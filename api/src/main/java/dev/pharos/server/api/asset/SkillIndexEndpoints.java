@@ -76,23 +76,20 @@ public record SkillIndexEndpoints(AssetService assets, boolean isOn) implements 
         List<Listed> skills =
                 assets.list(caller, Kind.SKILL, namespace, _ -> true).stream()
                         .filter(one -> one.asset().isPublic())
-                        .map(
-                                one ->
-                                        listed(
-                                                one.name().name(),
-                                                assets.skill(caller, one.name(), Selector.LATEST)))
+                        .map(one -> listed(caller, one.name()))
                         .toList();
         return HttpResponse.json(
                 200,
                 JsonWriter.object(json -> json.text("$schema", SCHEMA).message("skills", skills)));
     }
 
-    private static Listed listed(String name, SkillFiles skill) {
+    private Listed listed(Caller caller, AssetName name) {
+        SkillFiles skill = assets.skill(caller, name, Selector.LATEST);
         return new Listed(
-                name,
+                name.name(),
                 SkillHeader.descriptionOf(skill),
                 "archive",
-                URLEncoder.encode(name, UTF_8) + ".zip",
+                URLEncoder.encode(name.name(), UTF_8) + ".zip",
                 "sha256:" + Sha256.hex(SkillArchive.write("", skill)));
     }
 }

@@ -50,24 +50,11 @@ public record McpClientEndpoints(McpService servers) implements Endpoints {
                 post(USER, "Registers an endpoint of an MCP server. It needs heartbeats")
                         .at(PATH + "/endpoints")
                         .takes(CLIENT, SERVER, VERSION, ADDRESS)
-                        .async(
-                                r ->
-                                        servers.register(
-                                                        r.get(CLIENT),
-                                                        r.get(SERVER),
-                                                        r.get(VERSION),
-                                                        r.get(ADDRESS))
-                                                .thenApply(_ -> liveness())),
+                        .async(this::register),
                 delete(USER, "Deregisters an endpoint of an MCP server")
                         .at(PATH + "/endpoints")
                         .takes(CLIENT, SERVER, ADDRESS)
-                        .async(
-                                r ->
-                                        servers.deregister(
-                                                        r.get(CLIENT),
-                                                        r.get(SERVER),
-                                                        r.get(ADDRESS))
-                                                .thenApply(_ -> Results.none())),
+                        .async(this::deregister),
                 put(USER, "Sends a heartbeat for all MCP endpoints of a client")
                         .at(PATH + "/endpoints/heartbeat")
                         .takes(CLIENT)
@@ -83,6 +70,16 @@ public record McpClientEndpoints(McpService servers) implements Endpoints {
                         UnsupportedPaths.refusal("drafts of MCP servers"))
                 : servers.release(request.caller(), request.get(NAMESPACE), request.get(SENT))
                         .thenApply(Results::text);
+    }
+
+    private CompletionStage<HttpResponse> register(Request r) {
+        return servers.register(r.get(CLIENT), r.get(SERVER), r.get(VERSION), r.get(ADDRESS))
+                .thenApply(_ -> liveness());
+    }
+
+    private CompletionStage<HttpResponse> deregister(Request r) {
+        return servers.deregister(r.get(CLIENT), r.get(SERVER), r.get(ADDRESS))
+                .thenApply(_ -> Results.none());
     }
 
     private HttpResponse heartbeat(Request request) {

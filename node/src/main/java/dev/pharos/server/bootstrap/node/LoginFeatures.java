@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.node;
 
+import dev.pharos.core.access.AccessState;
 import dev.pharos.server.api.auth.ApiTokenEndpoints;
 import dev.pharos.server.api.auth.LoginReportEndpoints;
 import dev.pharos.server.api.auth.SignOnEndpoints;
@@ -53,9 +54,7 @@ final class LoginFeatures {
         return Operation.of(
                 "Accounts",
                 new SignOnEndpoints(signOn, settings.name()),
-                new ApiTokenEndpoints(
-                        new ApiTokenService(
-                                accounts.stateMachine(), accounts.writer(), accounts.access())),
+                new ApiTokenEndpoints(new ApiTokenService(accounts.writer(), accounts.access())),
                 new LoginReportEndpoints(reports()));
     }
 
@@ -67,7 +66,7 @@ final class LoginFeatures {
                         runtime,
                         provider,
                         settings.mapping(),
-                        new ProviderAccounts(accounts.stateMachine(), accounts.writer()),
+                        new ProviderAccounts(accounts.writer()),
                         accounts.sessions(),
                         node.findings);
         accounts.verifier().useProvider(logins);
@@ -81,9 +80,10 @@ final class LoginFeatures {
      */
     @SuppressWarnings("ReferenceEquality") // An unchanged map is the same object.
     private void watchAccounts(Optional<ProviderLogins> signOn) {
-        var expiry = new TokenExpiryWatch(accounts.stateMachine()::view, node.findings);
+        var expiry = new TokenExpiryWatch(accounts.writer()::view, node.findings);
         Runnable checkExpiry = () -> expiry.check(runtime.millis());
-        accounts.stateMachine()
+        node.state
+                .of(AccessState.SUBJECT)
                 .setListener(
                         (before, after) -> {
                             if (before.tokens() != after.tokens()) {

@@ -207,10 +207,7 @@ final class NodeCore {
     private void syncAccounts(NacosAccounts tables) {
         AccountServices own = services.accounts();
         own.accounts().awaitNacosAccounts(true);
-        var here =
-                new AccountSync.Cluster(
-                        own.stateMachine(), own.writer(), own.logins(), log.services()::barrier);
-        new AccountSync(runtime, tables, here, findings)
+        new AccountSync(runtime, tables, own.writer(), own.logins(), findings)
                 .start(() -> own.accounts().awaitNacosAccounts(false));
     }
 

@@ -1,7 +1,5 @@
 package dev.pharos.server.bootstrap.services;
 
-import dev.pharos.core.access.AccessState;
-import dev.pharos.core.access.AccessView;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.account.AccessWriter;
 import dev.pharos.server.service.account.AccountService;
@@ -15,8 +13,6 @@ import dev.pharos.server.service.account.TokenVerifier;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.state.LevelGate;
-import dev.pharos.server.state.StateMachines;
-import dev.pharos.server.state.SubjectMachine;
 
 /** The application services for logins and permissions. */
 public record AccountServices(
@@ -27,32 +23,25 @@ public record AccountServices(
         TokenVerifier verifier,
         MissingRightsLog missingRights,
         AccountService accounts,
-        AuditService audit,
-        SubjectMachine<?, AccessView> stateMachine) {
+        AuditService audit) {
     public static AccountServices of(
-            NodeRuntime runtime,
-            CommandLog log,
-            StateMachines stateMachines,
-            LevelGate gate,
-            SessionTokens.Settings settings) {
-        SubjectMachine<?, AccessView> stateMachine = stateMachines.of(AccessState.SUBJECT);
-        AccessWriter writer = new AccessWriter(runtime, log, stateMachine::view, gate);
+            NodeRuntime runtime, CommandLog log, LevelGate gate, SessionTokens.Settings settings) {
+        AccessWriter writer = new AccessWriter(runtime, log, gate);
         var missingRights = new MissingRightsLog(runtime::millis);
         AccessControl access =
                 new AccessControl(
-                        stateMachine::view, new AuditRecorder(runtime, log, gate), missingRights);
-        var sessions = new SessionTokens(runtime, stateMachine, writer, settings);
-        var apiTokens = new ApiTokenLogins(runtime, stateMachine, log);
-        LoginService logins = new LoginService(runtime, stateMachine, writer, sessions, apiTokens);
+                        writer::view, new AuditRecorder(runtime, log, gate), missingRights);
+        var sessions = new SessionTokens(writer, settings);
+        var apiTokens = new ApiTokenLogins(runtime, writer, log);
+        LoginService logins = new LoginService(runtime, writer, sessions, apiTokens);
         return new AccountServices(
                 writer,
                 access,
                 logins,
                 sessions,
-                new TokenVerifier(runtime, stateMachine, sessions, apiTokens),
+                new TokenVerifier(writer, sessions, apiTokens),
                 missingRights,
-                new AccountService(stateMachine, writer, access, logins),
-                new AuditService(stateMachine, stateMachines.configs(), access),
-                stateMachine);
+                new AccountService(writer, access, logins),
+                new AuditService(writer, gate.state().configs(), access));
     }
 }

@@ -68,8 +68,7 @@ public record NodeServices(
         CommandLog durable = log.services();
 
         AccountServices accounts =
-                AccountServices.of(
-                        runtime, durable, stateMachines, gate, components.auth().tokens());
+                AccountServices.of(runtime, durable, gate, components.auth().tokens());
         AccessControl access = accounts.access();
         NamingStateMachine naming = stateMachines.naming();
         ConfigStateMachine configState = stateMachines.configs();

@@ -8,6 +8,7 @@ import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
@@ -114,7 +115,7 @@ final class LongPollsTest {
                         new Fault.Unavailable(Phrase.of("drained"), Phrase.of("use another node")));
         assertThat(listen("30000")).isCompletedExceptionally();
         assertThat(watchers()).isEmpty();
-        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "a"));
+        publish("a");
         assertThat(body(listen("30000"))).contains("app.yaml");
     }
 
@@ -122,7 +123,7 @@ final class LongPollsTest {
     void answersAtOnceOnAChange() {
         CompletableFuture<HttpResponse> response = listen("30000");
         assertThat(response).isNotDone();
-        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "a"));
+        publish("a");
         assertThat(body(response)).contains("app.yaml");
         assertThat(watchers()).isEmpty();
     }
@@ -151,7 +152,7 @@ final class LongPollsTest {
     void answersAClientWithoutATimeoutInBothHeaders() {
         HttpResponse same = listen(Map.of(), "").join();
         assertThat(probed(same)).containsExactly("Probe-Modify-Response=", NEW + "=");
-        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "a"));
+        publish("a");
         assertThat(probed(listen(Map.of(), "").join()))
                 .containsExactly("Probe-Modify-Response=app.yaml:g;", NEW + "=app.yaml%02g%01");
     }
@@ -165,33 +166,33 @@ final class LongPollsTest {
 
     @Test
     void waitsToCatchUpWhenTheClientsContentIsUnknown() {
-        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "old"));
+        publish("old");
         caughtUp = new CompletableFuture<>();
         CompletableFuture<HttpResponse> response = listen("30000", NEWER_MD5);
         assertThat(response).isNotDone();
 
-        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "between"));
+        publish("between");
         assertThat(response).isNotDone();
-        configs.write(CALLER, ConfigEdit.Replace.of(KEY, NEWER));
+        publish(NEWER);
         caughtUp.complete(null);
         assertThat(response).isNotDone();
         assertThat(watchers()).hasSize(1);
 
-        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "newest"));
+        publish("newest");
         assertThat(body(response)).contains("app.yaml");
     }
 
     @Test
     void answersAtOnceWhenTheClientsContentIsOutdated() {
-        configs.write(CALLER, ConfigEdit.Replace.of(KEY, NEWER));
-        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "newest"));
+        publish(NEWER);
+        publish("newest");
         caughtUp = new CompletableFuture<>();
         assertThat(body(listen("30000", NEWER_MD5))).contains("app.yaml");
     }
 
     @Test
     void refusesWhenItCannotCatchUpUnlessTheClientHasNoContent() {
-        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "old"));
+        publish("old");
         caughtUp =
                 CompletableFuture.failedFuture(
                         new FaultException(new Fault.Busy(Phrase.of("log"), 1)));
@@ -250,5 +251,12 @@ final class LongPollsTest {
         public <O extends Outcome> CompletionStage<O> committed(Command<O> command) {
             return CommitHandler.typed(stateMachine.committed((ConfigCommand) command));
         }
+    }
+
+    private void publish(String text) {
+        ConfigContent content = ConfigContent.of(text, "", "");
+        configs.write(
+                CALLER,
+                new ConfigEdit.Replace(KEY, content, ConfigMetadata.NONE, Optional.empty()));
     }
 }

@@ -89,7 +89,7 @@ final class NamingApiFixture implements AutoCloseable {
                         stateMachine::submit,
                         log,
                         stateMachine,
-                        new NamingWriter.Limits("", MEMORY),
+                        new NamingWriter.Limits("", MEMORY, new NamingWriter.Share("", 100)),
                         new MemoryMonitor(new FindingRegistry(), () -> StateMemoryLimits.NONE),
                         new AccessControl(() -> AccessView.EMPTY));
         InstanceService instances = new InstanceService(runtime, validator, writer, stateMachine);

@@ -107,7 +107,7 @@ final class ServiceHistoryTest {
                             state::submit,
                             new InMemoryCommandLog(runtime, this),
                             state,
-                            new NamingWriter.Limits("", 64 << 20),
+                            new NamingWriter.Limits("", 64 << 20, new NamingWriter.Share("", 100)),
                             new MemoryMonitor(new FindingRegistry(), () -> StateMemoryLimits.NONE),
                             access);
             instances = new InstanceService(runtime, validator, writer, state);

@@ -46,8 +46,7 @@ final class DirectoryAccountTest {
             CommandLog log = new InMemoryCommandLog(runtime, state);
             LevelGate gate = new LevelGate(MemberLevels.ALONE, state);
             LoginService logins =
-                    AccountServices.of(runtime, log, state, gate, components.auth().tokens())
-                            .logins();
+                    AccountServices.of(runtime, log, gate, components.auth().tokens()).logins();
             for (String name : List.of("ann", "LDAP_ann")) {
                 log.append(new CreateUser(name, placeholder, new Author("", ""), 0))
                         .toCompletableFuture()

@@ -66,7 +66,8 @@ final class InstanceServiceTest {
                             stateMachine::submit,
                             new InMemoryCommandLog(runtime, state),
                             stateMachine,
-                            new NamingWriter.Limits("memory", 1 << 20),
+                            new NamingWriter.Limits(
+                                    "memory", 1 << 20, new NamingWriter.Share("", 100)),
                             new MemoryMonitor(new FindingRegistry(), () -> StateMemoryLimits.NONE),
                             new AccessControl(() -> AccessView.EMPTY)),
                     stateMachine);

@@ -3,6 +3,8 @@ package dev.pharos.server.service.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.access.AccessView;
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
@@ -40,6 +42,7 @@ import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Automatic removal of old history and unused instance overrides. */
@@ -244,6 +247,8 @@ final class RetentionJobTest {
     }
 
     private void publish(ConfigKey key, String text) {
-        configs.write(CALLER, ConfigEdit.Replace.of(key, text)).toCompletableFuture().join();
+        ConfigContent content = ConfigContent.of(text, "", "");
+        var edit = new ConfigEdit.Replace(key, content, ConfigMetadata.NONE, Optional.empty());
+        configs.write(CALLER, edit).toCompletableFuture().join();
     }
 }

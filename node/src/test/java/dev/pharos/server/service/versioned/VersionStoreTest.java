@@ -116,7 +116,7 @@ final class VersionStoreTest {
                         naming::submit,
                         log,
                         naming,
-                        new NamingWriter.Limits("", MEMORY),
+                        new NamingWriter.Limits("", MEMORY, new NamingWriter.Share("", 100)),
                         memory,
                         access);
         var endpoints =

@@ -1,7 +1,9 @@
 package dev.pharos.server.service.account;
 
 import dev.pharos.core.access.AccessCommand;
+import dev.pharos.core.access.AccessState;
 import dev.pharos.core.access.AccessView;
+import dev.pharos.core.access.User;
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.model.BuiltInUsers;
@@ -15,14 +17,13 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.state.LevelGate;
+import dev.pharos.server.state.SubjectMachine;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /**
- * Appends account changes to the replicated log.
+ * Reads the accounts, and appends their changes to the replicated log.
  *
  * <p>Errors are reported in the same way as in {@link CommandWriter}. The class is thread-safe.
  * Only {@link #ensure} blocks.
@@ -33,15 +34,28 @@ public final class AccessWriter {
     static final Author NODE = author(Caller.NODE);
 
     private final NodeRuntime runtime;
+    private final SubjectMachine<?, AccessView> machine;
     private final CommandWriter commands;
     private final LevelGate gate;
 
-    public AccessWriter(
-            NodeRuntime runtime, CommandLog log, Supplier<AccessView> accounts, LevelGate gate) {
+    public AccessWriter(NodeRuntime runtime, CommandLog log, LevelGate gate) {
+        this.machine = gate.state().of(AccessState.SUBJECT);
         this.runtime = runtime;
         this.commands =
-                new CommandWriter(log, new AccessControl(accounts), new DecisionLog("config"));
+                new CommandWriter(log, new AccessControl(machine::view), new DecisionLog("config"));
         this.gate = gate;
+    }
+
+    public AccessView view() {
+        return machine.view();
+    }
+
+    Optional<User> user(String name) {
+        return view().users().get(name);
+    }
+
+    void requireCaughtUp() {
+        machine.requireCaughtUp();
     }
 
     /**
@@ -76,10 +90,10 @@ public final class AccessWriter {
             return;
         }
         try {
-            append(Caller.NODE, command).toCompletableFuture().join();
-        } catch (CompletionException e) {
+            StageFailures.await(append(Caller.NODE, command));
+        } catch (FaultException e) {
             if (!isDone.getAsBoolean()) {
-                throw new FaultException(StageFailures.fault(e).orElseThrow(() -> e));
+                throw e;
             }
         }
     }

@@ -10,7 +10,7 @@ import dev.pharos.core.access.AccessCommand.GrantRole;
 import dev.pharos.core.access.AccessCommand.RemoveUser;
 import dev.pharos.core.access.AccessCommand.RevokePermission;
 import dev.pharos.core.access.AccessCommand.RevokeRole;
-import dev.pharos.core.access.AccessView;
+import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.access.Permission;
 import dev.pharos.core.access.User;
 import dev.pharos.core.config.Author;
@@ -23,7 +23,6 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.finding.Findings;
-import dev.pharos.server.state.SubjectMachine;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -51,8 +50,7 @@ public final class AccountService {
     private static final String ALPHABET =
             "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 
-    private final SubjectMachine<?, AccessView> accounts;
-    private final AccessWriter writer;
+    private final AccessWriter accounts;
     private final AccessControl access;
     private final LoginService logins;
     private volatile boolean isAwaitingNacosAccounts;
@@ -60,13 +58,8 @@ public final class AccountService {
     /** The assignment of a role to a user. */
     public record Membership(String role, String user) {}
 
-    public AccountService(
-            SubjectMachine<?, AccessView> accounts,
-            AccessWriter writer,
-            AccessControl access,
-            LoginService logins) {
+    public AccountService(AccessWriter accounts, AccessControl access, LoginService logins) {
         this.accounts = accounts;
-        this.writer = writer;
         this.access = access;
         this.logins = logins;
     }
@@ -86,7 +79,7 @@ public final class AccountService {
 
     /** Returns whether accounts are unavailable because a member still runs an earlier release. */
     public boolean awaitsUpgrade() {
-        return writer.isUpgrading();
+        return accounts.isUpgrading();
     }
 
     /** Returns whether the cluster has ever had an administrator. */
@@ -122,7 +115,7 @@ public final class AccountService {
                             "a user with this name already exists; to create an administrator, run"
                                     + " `pharos user add NAME --admin` on the machine of a node"));
         }
-        Optional<Fault> refusal = writer.refusal();
+        Optional<Fault> refusal = accounts.refusal();
         if (refusal.isPresent()) {
             return OutcomeStages.refused(refusal.get());
         }
@@ -145,9 +138,7 @@ public final class AccountService {
      * hashed.
      */
     public boolean isPasswordOfFirstAdmin(String password) {
-        return accounts.view()
-                .users()
-                .get(User.FIRST_ADMIN)
+        return accounts.user(User.FIRST_ADMIN)
                 .map(user -> logins.isSame(password, user).toCompletableFuture().join())
                 .orElse(false);
     }
@@ -157,7 +148,7 @@ public final class AccountService {
      * password of the first administrator.
      */
     public boolean isUnused() {
-        return writer.refusal().isEmpty() && !logins.hasSigned();
+        return accounts.refusal().isEmpty() && !logins.hasSigned();
     }
 
     public static String randomPassword() {
@@ -170,7 +161,7 @@ public final class AccountService {
         if (DirectoryAccounts.isReserved(name)) {
             throw reserved(name);
         }
-        if (accounts.view().users().get(name).isPresent()) {
+        if (accounts.user(name).isPresent()) {
             throw refusedUser(name, new Phrase("it exists already"));
         }
         return appendWithHash(caller, name, password, CreateUser::new);
@@ -208,7 +199,7 @@ public final class AccountService {
             throw FaultException.invalid(
                     "passwordHash", Findings.HIDDEN, new Phrase("a bcrypt hash"));
         }
-        Optional<User> present = view().users().get(name);
+        Optional<User> present = accounts.user(name);
         if (present.isEmpty()) {
             return append(caller, (by, at) -> new CreateUser(name, hash, by, at))
                     .thenApply(_ -> Imported.ADDED);
@@ -240,7 +231,7 @@ public final class AccountService {
                     new Phrase(
                             "its password is kept in the directory; change it on the LDAP server"));
         }
-        Optional<User> user = accounts.view().users().get(name);
+        Optional<User> user = accounts.user(name);
         if (user.isEmpty()) {
             // The user does not exist. That is an error, with one exception: an operator can create
             // the first administrator by setting the password of that account.
@@ -268,7 +259,7 @@ public final class AccountService {
     public CompletionStage<Void> removeUser(Caller caller, String name) {
         access.requireAdmin(caller, new Phrase("users"));
         requireNoToken(name);
-        Optional<User> user = accounts.view().users().get(name);
+        Optional<User> user = accounts.user(name);
         if (user.isEmpty()) {
             return CompletableFuture.completedStage(null);
         }
@@ -378,7 +369,7 @@ public final class AccountService {
     public CompletionStage<Void> revoke(Caller caller, Permission permission) {
         CompletionStage<Void> revoked = revokeAsWritten(caller, permission);
         for (Permission other : permission.spellings()) {
-            if (!other.equals(permission) && view().permissions().get(other).isPresent()) {
+            if (!other.equals(permission) && accounts.view().permissions().get(other).isPresent()) {
                 revoked = revoked.thenCompose(_ -> revokeAsWritten(caller, other));
             }
         }
@@ -392,13 +383,13 @@ public final class AccountService {
     /** Returns all users, sorted by name. */
     public List<User> users(Caller caller) {
         access.requireAdmin(caller, new Phrase("users"));
-        return view().users().values();
+        return accounts.view().users().values();
     }
 
     /** Returns all roles with their users. */
     public List<Membership> roles(Caller caller) {
         access.requireAdmin(caller, new Phrase("roles"));
-        return view().users().values().stream()
+        return accounts.view().users().values().stream()
                 .flatMap(
                         user ->
                                 user.roles().stream()
@@ -409,7 +400,7 @@ public final class AccountService {
     /** Returns all permissions, sorted by role. */
     public List<Permission> permissions(Caller caller) {
         access.requireAdmin(caller, new Phrase("permissions"));
-        return view().permissions().values();
+        return accounts.view().permissions().values();
     }
 
     /**
@@ -430,32 +421,27 @@ public final class AccountService {
      * Refuses to change an API token as if it were a user, because the change would have no effect.
      */
     private void requireNoToken(String user) {
-        FaultException.throwIfPresent(
-                view().tokenOfUser(user)
-                        .map(
-                                token ->
-                                        new Fault.FailedPrecondition(
-                                                new Phrase("API token"),
-                                                token.name(),
-                                                new Phrase(
-                                                                "a token cannot be changed; to"
-                                                                        + " remove it, run `pharos"
-                                                                        + " token revoke {name}`")
-                                                        .with("name", token.name()))));
+        Optional<String> name = accounts.view().tokenOfUser(user).map(ApiToken::name);
+        if (name.isPresent()) {
+            throw FaultException.failedPrecondition(
+                    new Phrase("API token"),
+                    name.get(),
+                    new Phrase(
+                                    "a token cannot be changed; to remove it, run `pharos token"
+                                            + " revoke {name}`")
+                            .with("name", name.get()));
+        }
     }
 
     private boolean isOfProvider(String name) {
-        return view().users().get(name).filter(ProviderAccounts::owns).isPresent();
-    }
-
-    private AccessView view() {
-        return accounts.view();
+        return accounts.user(name).filter(ProviderAccounts::owns).isPresent();
     }
 
     /** Builds a command from the author and the current time, and appends it. */
     private CompletionStage<Void> append(
             Caller caller, BiFunction<Author, Long, AccessCommand> command) {
-        return writer.append(caller, command.apply(AccessWriter.author(caller), writer.millis()));
+        return accounts.append(
+                caller, command.apply(AccessWriter.author(caller), accounts.millis()));
     }
 
     private CompletionStage<Void> appendWithHash(

@@ -17,7 +17,6 @@ import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.store.NacosAccounts;
-import dev.pharos.server.state.SubjectMachine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,8 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,7 +58,7 @@ public final class AccountSync {
 
     private final NodeRuntime runtime;
     private final NacosAccounts nacosAccounts;
-    private final Cluster cluster;
+    private final AccessWriter accounts;
     private final Findings findings;
 
     private final DefaultPasswords defaultPasswords;
@@ -85,25 +82,17 @@ public final class AccountSync {
      */
     private Set<AccountItem> missing = Set.of();
 
-    /**
-     * Gives access to the accounts of this cluster.
-     *
-     * @param barrier returns a stage that completes when this node has applied all commands that
-     *     were committed before the call
-     */
-    public record Cluster(
-            SubjectMachine<?, AccessView> accounts,
-            AccessWriter writer,
-            LoginService logins,
-            Supplier<CompletionStage<Void>> barrier) {}
-
     public AccountSync(
-            NodeRuntime runtime, NacosAccounts nacosAccounts, Cluster cluster, Findings findings) {
+            NodeRuntime runtime,
+            NacosAccounts nacosAccounts,
+            AccessWriter accounts,
+            LoginService logins,
+            Findings findings) {
         this.runtime = runtime;
         this.nacosAccounts = nacosAccounts;
-        this.cluster = cluster;
+        this.accounts = accounts;
         this.findings = findings;
-        this.defaultPasswords = new DefaultPasswords(cluster.logins(), findings);
+        this.defaultPasswords = new DefaultPasswords(logins, findings);
     }
 
     /** Starts the periodic sync. {@code done} runs on another thread after the first comparison. */
@@ -139,12 +128,8 @@ public final class AccountSync {
             return ticksSinceComparison >= CONFIRMATION_TICKS;
         }
         return isFirst
-                || view().lastEntry() != comparedEntry
+                || accounts.view().lastEntry() != comparedEntry
                 || ticksSinceComparison >= INTERVAL_TICKS;
-    }
-
-    private AccessView view() {
-        return cluster.accounts().view();
     }
 
     private void logOnce(String reason) {
@@ -158,11 +143,11 @@ public final class AccountSync {
      * is doing so right now.
      */
     private boolean compare() throws IOException {
-        FaultException.throwIfPresent(cluster.writer().refusal());
+        FaultException.throwIfPresent(accounts.refusal());
         // Catch up with the cluster before locking the tables. Waiting for the cluster while
         // holding the lock could block the restore of a backup.
         if (isFirst) {
-            cluster.barrier().get().toCompletableFuture().join();
+            accounts.barrier().toCompletableFuture().join();
         }
         Optional<NacosAccounts.Exchange> opened = nacosAccounts.open();
         if (opened.isEmpty()) {
@@ -172,8 +157,8 @@ public final class AccountSync {
             Optional<NacosAccounts.Accounts> found = tables.read();
             // Catch up with the Raft log after reading the tables. Otherwise the tables could
             // contain a change from another node that this node has not applied yet.
-            cluster.barrier().get().toCompletableFuture().join();
-            long entry = view().lastEntry();
+            accounts.barrier().toCompletableFuture().join();
+            long entry = accounts.view().lastEntry();
             if (found.isEmpty()) {
                 missing = Set.of();
             } else if (isSettled(found.get())) {
@@ -196,7 +181,7 @@ public final class AccountSync {
      */
     private boolean isSettled(NacosAccounts.Accounts found) throws IOException {
         Set<AccountItem> now = new HashSet<>(items(nacosAccounts.common()).keySet());
-        now.retainAll(items(view()).keySet());
+        now.retainAll(items(accounts.view()).keySet());
         now.removeAll(AccountItem.of(found.users(), found.permissions()).keySet());
         missing = now.equals(missing) ? Set.of() : now;
         return missing.isEmpty();
@@ -207,22 +192,20 @@ public final class AccountSync {
      * created because an ordinary user already has that name.
      */
     private void reportAdmin() {
-        AccessView view = view();
-        if (hasAdmin(view.users().values()) || view.awaitsFirstAdmin()) {
-            findings.withdraw(FindingKind.NO_ADMINISTRATOR, "accounts");
-            return;
-        }
+        AccessView view = accounts.view();
         String name = "admin";
         for (int i = 2; view.users().get(name).isPresent(); i++) {
             name = "admin" + i;
         }
-        findings.report(FindingKind.NO_ADMINISTRATOR.at(new Phrase("accounts")).with("name", name));
+        findings.update(
+                !hasAdmin(view.users().values()) && !view.awaitsFirstAdmin(),
+                FindingKind.NO_ADMINISTRATOR.at(new Phrase("accounts")).with("name", name));
     }
 
     private void exchange(NacosAccounts.Exchange tables, NacosAccounts.Accounts found)
             throws IOException {
         AccessView former = nacosAccounts.common();
-        AccessView view = view();
+        AccessView view = accounts.view();
         Map<AccountItem, String> common = items(former);
         if (found.users().isEmpty()
                 || (hasAdmin(former.users().values()) && !hasAdmin(found.users()))) {
@@ -328,18 +311,19 @@ public final class AccountSync {
         boolean isTooEarly =
                 change.value().isPresent()
                         && change.item() instanceof Right(var permission)
-                        && !view().hasRole(permission.role());
+                        && !accounts.view().hasRole(permission.role());
         boolean isLastAdmin =
                 change.value().isEmpty()
                         && change.item() instanceof Membership(var _, var role)
                         && role.equals(User.ADMIN_ROLE)
-                        && view().users().values().stream().filter(User::isAdmin).count() == 1;
+                        && accounts.view().users().values().stream().filter(User::isAdmin).count()
+                                == 1;
         if (isTooEarly || isLastAdmin) {
             return false;
         }
         if (change.value().isEmpty() && change.item() instanceof Right(var permission)) {
             return permission.spellings().stream()
-                    .filter(one -> view().permissions().get(one).isPresent())
+                    .filter(one -> accounts.view().permissions().get(one).isPresent())
                     .map(one -> new Change(new Right(one), Optional.empty(), true))
                     .allMatch(removal -> append(command(removal)));
         }
@@ -354,7 +338,7 @@ public final class AccountSync {
             return false;
         }
         try {
-            cluster.writer().append(Caller.NODE, command).toCompletableFuture().join();
+            accounts.append(Caller.NODE, command).toCompletableFuture().join();
             return true;
         } catch (CompletionException e) {
             return switch (StageFailures.fault(e).orElseThrow(() -> e)) {
@@ -384,6 +368,6 @@ public final class AccountSync {
     }
 
     private AccessCommand command(Change change) {
-        return change.command(view(), runtime.millis());
+        return change.command(accounts.view(), runtime.millis());
     }
 }

@@ -3,16 +3,13 @@ package dev.pharos.server.service.account;
 import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.ApiToken;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Principal;
 import dev.pharos.server.spi.log.CommandLog;
-import dev.pharos.server.state.SubjectMachine;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,13 +32,12 @@ public final class ApiTokenLogins {
     private static final Duration BATCH_WINDOW = Duration.ofMillis(500);
 
     private final NodeRuntime runtime;
-    private final SubjectMachine<?, AccessView> accounts;
+    private final AccessWriter accounts;
     private final CommandLog log;
     private final Map<String, AccessCommand.TokenUse> unrecorded = new ConcurrentHashMap<>();
     private final AtomicBoolean isRecording = new AtomicBoolean();
 
-    public ApiTokenLogins(
-            NodeRuntime runtime, SubjectMachine<?, AccessView> accounts, CommandLog log) {
+    public ApiTokenLogins(NodeRuntime runtime, AccessWriter accounts, CommandLog log) {
         this.runtime = runtime;
         this.accounts = accounts;
         this.log = log;
@@ -72,7 +68,7 @@ public final class ApiTokenLogins {
     FaultException refusal(String secret) {
         Optional<ApiToken> token = findBySecret(secret);
         if (token.isPresent() && !token.get().isExpired(runtime.millis())) {
-            return unauthenticated(
+            return FaultException.unauthenticated(
                     new Phrase("the user name must be the name of the API token: {name}")
                             .with("name", token.get().name()));
         }
@@ -86,30 +82,14 @@ public final class ApiTokenLogins {
         } catch (FaultException behind) {
             return behind;
         }
-        return unauthenticated(
-                new Phrase("{reason}; log in with a valid token")
-                        .with(
-                                "reason",
-                                token.map(
-                                                one ->
-                                                        new Phrase(
-                                                                        "the API token {name}"
-                                                                                + " expired at"
-                                                                                + " {time}")
-                                                                .with("name", one.name())
-                                                                .with(
-                                                                        "time",
-                                                                        Instant.ofEpochSecond(
-                                                                                one.expiresMillis()
-                                                                                        / 1000)))
-                                        .orElse(
-                                                new Phrase(
-                                                        "the API token is wrong or has been"
-                                                                + " revoked"))));
-    }
-
-    private static FaultException unauthenticated(Phrase reason) {
-        return new FaultException(new Fault.Unauthenticated(reason));
+        Phrase reason =
+                token.isEmpty()
+                        ? new Phrase("the API token is wrong or has been revoked")
+                        : new Phrase("the API token {name} expired at {time}")
+                                .with("name", token.get().name())
+                                .with("time", token.get().expiry());
+        return FaultException.unauthenticated(
+                new Phrase("{reason}; log in with a valid token").with("reason", reason));
     }
 
     VerifiedToken verified(ApiToken token) {

@@ -1,7 +1,6 @@
 package dev.pharos.server.service.account;
 
 import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.FaultException;
@@ -9,7 +8,6 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.state.SubjectMachine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 
 /** Lets administrators create, list and revoke API tokens. Thread-safe. Never blocks. */
-public record ApiTokenService(
-        SubjectMachine<?, AccessView> accounts, AccessWriter writer, AccessControl access) {
+public record ApiTokenService(AccessWriter accounts, AccessControl access) {
     /**
      * Allows only characters that need no escaping, because old clients put the user name into a
      * URL as it is.
@@ -58,10 +55,10 @@ public record ApiTokenService(
                                     + " the machine of a node"));
         }
         String secret = ApiTokenLogins.PREFIX + Secrets.random();
-        long now = writer.millis();
+        long now = accounts.millis();
         long expires = life.map(one -> now + one.toMillis()).orElse(0L);
         List<String> sorted = roles.stream().distinct().sorted().toList();
-        return writer.append(
+        return accounts.append(
                         caller,
                         new AccessCommand.CreateToken(
                                 name,
@@ -89,13 +86,14 @@ public record ApiTokenService(
     }
 
     public boolean isExpired(ApiToken token) {
-        return token.isExpired(writer.millis());
+        return token.isExpired(accounts.millis());
     }
 
     /** Removes a token. Fails with {@code NotFound} if it does not exist. */
     public CompletionStage<Void> revoke(Caller caller, String name) {
-        return writer.append(
+        return accounts.append(
                 caller,
-                new AccessCommand.RevokeToken(name, AccessWriter.author(caller), writer.millis()));
+                new AccessCommand.RevokeToken(
+                        name, AccessWriter.author(caller), accounts.millis()));
     }
 }

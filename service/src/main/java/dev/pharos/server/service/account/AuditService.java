@@ -1,7 +1,6 @@
 package dev.pharos.server.service.account;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.AuditEntry;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.GrayRelease;
@@ -11,7 +10,6 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.state.ConfigStateMachine;
-import dev.pharos.server.state.SubjectMachine;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,7 +30,7 @@ import java.util.stream.Stream;
  * scans both sources, so it can be slow.
  */
 public record AuditService(
-        SubjectMachine<?, AccessView> accounts, ConfigStateMachine configs, AccessControl access) {
+        AccessWriter accounts, ConfigStateMachine configs, AccessControl access) {
     private static final int SHOWN_MAX = 5_000;
 
     /**

@@ -3,7 +3,6 @@ package dev.pharos.server.service.account;
 import dev.pharos.core.access.AccessCommand.CreateUser;
 import dev.pharos.core.access.AccessCommand.GrantRole;
 import dev.pharos.core.access.AccessCommand.RevokeRole;
-import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.model.FaultException;
@@ -11,8 +10,6 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.spi.Directory;
 import dev.pharos.server.spi.Directory.Person;
-import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.state.SubjectMachine;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,11 +23,7 @@ import java.util.stream.Stream;
  *
  * <p>The class is thread-safe. Its methods may block.
  */
-record DirectoryAccounts(
-        NodeRuntime runtime,
-        SubjectMachine<?, AccessView> accounts,
-        AccessWriter writer,
-        Directory directory) {
+record DirectoryAccounts(AccessWriter accounts, Directory directory) {
     static final String PREFIX = User.DIRECTORY_PREFIX;
 
     private static final String BCRYPT_DIGITS =
@@ -71,21 +64,24 @@ record DirectoryAccounts(
     User update(Person person, String typed, String preferred) {
         String name = accountOf(person, typed, preferred);
         Author by = AccessWriter.NODE;
-        long now = runtime.millis();
-        if (user(name).isEmpty()) {
+        long now = accounts.millis();
+        if (accounts.user(name).isEmpty()) {
             requireNoLocalTwin(name);
         }
-        writer.ensure(() -> user(name).isPresent(), new CreateUser(name, unusableHash(), by, now));
+        accounts.ensure(
+                () -> accounts.user(name).isPresent(),
+                new CreateUser(name, unusableHash(), by, now));
         for (String role : directory.roles()) {
             if (person.roles().contains(role)) {
-                writer.ensure(() -> hasRole(name, role), new GrantRole(role, name, by, now));
+                accounts.ensure(() -> hasRole(name, role), new GrantRole(role, name, by, now));
             } else {
-                writer.ensure(
+                accounts.ensure(
                         () -> !hasRole(name, role),
                         new RevokeRole(role, Optional.of(name), by, now));
             }
         }
-        return user(name).orElseThrow(() -> FaultException.notFound(new Phrase("user"), name));
+        return accounts.user(name)
+                .orElseThrow(() -> FaultException.notFound(new Phrase("user"), name));
     }
 
     /**
@@ -128,11 +124,7 @@ record DirectoryAccounts(
         }
     }
 
-    private Optional<User> user(String name) {
-        return accounts.view().users().get(name);
-    }
-
     private boolean hasRole(String name, String role) {
-        return user(name).filter(user -> user.roles().contains(role)).isPresent();
+        return accounts.user(name).filter(user -> user.roles().contains(role)).isPresent();
     }
 }

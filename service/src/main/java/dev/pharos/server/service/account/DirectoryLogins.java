@@ -1,6 +1,5 @@
 package dev.pharos.server.service.account;
 
-import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
@@ -11,7 +10,6 @@ import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Directory;
 import dev.pharos.server.spi.Directory.Person;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.state.SubjectMachine;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +33,7 @@ final class DirectoryLogins {
     private static final long RECENT_MILLIS = 60_000;
 
     private final NodeRuntime runtime;
-    private final SubjectMachine<?, AccessView> accounts;
+    private final AccessWriter accounts;
     private final Directory directory;
     private final boolean keepsCase;
     private final DirectoryAccounts directoryAccounts;
@@ -49,16 +47,12 @@ final class DirectoryLogins {
     private record Accepted(String account, long steadyMillis) {}
 
     DirectoryLogins(
-            NodeRuntime runtime,
-            SubjectMachine<?, AccessView> accounts,
-            AccessWriter writer,
-            Directory directory,
-            boolean keepsCase) {
+            NodeRuntime runtime, AccessWriter accounts, Directory directory, boolean keepsCase) {
         this.runtime = runtime;
         this.accounts = accounts;
         this.directory = directory;
         this.keepsCase = keepsCase;
-        this.directoryAccounts = new DirectoryAccounts(runtime, accounts, writer, directory);
+        this.directoryAccounts = new DirectoryAccounts(accounts, directory);
         this.failedLogins = new FailedLogins(runtime);
     }
 
@@ -79,7 +73,7 @@ final class DirectoryLogins {
     Optional<User> recent(String name, String password) {
         return Optional.ofNullable(accepted.get(name))
                 .filter(last -> runtime.steadyMillis() - last.steadyMillis() < RECENT_MILLIS)
-                .flatMap(last -> accounts.view().users().get(last.account()))
+                .flatMap(last -> accounts.user(last.account()))
                 .filter(user -> passwords.isKnown(user.name(), user.passwordHash(), password));
     }
 

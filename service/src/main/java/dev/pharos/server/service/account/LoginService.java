@@ -1,6 +1,5 @@
 package dev.pharos.server.service.account;
 
-import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
@@ -13,7 +12,6 @@ import dev.pharos.server.service.account.SessionTokens.Session;
 import dev.pharos.server.spi.Directory;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Principal;
-import dev.pharos.server.state.SubjectMachine;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -44,8 +42,7 @@ public final class LoginService {
             "$2a$10$7EqJtq98hPqEX7fNZaFWoOhi4BxNNUFnDZ.8hcqTeLMbUJ3OZgXSm";
 
     private final NodeRuntime runtime;
-    private final SubjectMachine<?, AccessView> accounts;
-    private final AccessWriter writer;
+    private final AccessWriter accounts;
     private final SessionTokens sessions;
     private final ApiTokenLogins tokens;
     private final PasswordHasher hasher = new PasswordHasher();
@@ -66,13 +63,11 @@ public final class LoginService {
 
     public LoginService(
             NodeRuntime runtime,
-            SubjectMachine<?, AccessView> accounts,
-            AccessWriter writer,
+            AccessWriter accounts,
             SessionTokens sessions,
             ApiTokenLogins tokens) {
         this.runtime = runtime;
         this.accounts = accounts;
-        this.writer = writer;
         this.sessions = sessions;
         this.tokens = tokens;
         this.failedLogins = new FailedLogins(runtime);
@@ -84,7 +79,7 @@ public final class LoginService {
      * @param keepsCase false if user names are converted to lower case
      */
     public void useDirectory(Directory source, boolean keepsCase) {
-        directory = Optional.of(new DirectoryLogins(runtime, accounts, writer, source, keepsCase));
+        directory = Optional.of(new DirectoryLogins(runtime, accounts, source, keepsCase));
     }
 
     /**
@@ -148,7 +143,7 @@ public final class LoginService {
      * stored password is only a placeholder.
      */
     private Optional<User> local(String name) {
-        return DirectoryAccounts.owns(name) ? Optional.empty() : accounts.view().users().get(name);
+        return DirectoryAccounts.owns(name) ? Optional.empty() : accounts.user(name);
     }
 
     private CompletionStage<User> checkLocal(String ip, String name, String password) {
@@ -213,7 +208,7 @@ public final class LoginService {
 
     /** Returns whether an administrator with this name exists. */
     public boolean isAdmin(String name) {
-        return accounts.view().users().get(name).filter(User::isAdmin).isPresent();
+        return accounts.user(name).filter(User::isAdmin).isPresent();
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.pharos.server.service.account;
 
 import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.model.FaultException;
@@ -9,7 +8,6 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.login.IdentityProvider.Identity;
-import dev.pharos.server.state.SubjectMachine;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +24,7 @@ import java.util.TreeSet;
  *
  * <p>The class is thread-safe. Its methods may block.
  */
-public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWriter writer) {
+public record ProviderAccounts(AccessWriter accounts) {
     private static final String PREFIX = "OIDC_";
     private static final String HASH_PREFIX = "$2a$10$OIDC.";
     private static final int SUBJECT_DIGITS = 40;
@@ -75,10 +73,10 @@ public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWri
      */
     User forPerson(Identity identity) {
         String name = findOrCreate(identity, PERSON).name();
-        writer.ensure(
+        accounts.ensure(
                 () -> find(identity).filter(ProviderAccounts::isProgram).isEmpty(),
                 new AccessCommand.ChangePassword(
-                        name, newHash(identity, PERSON), AccessWriter.NODE, writer.millis()));
+                        name, newHash(identity, PERSON), AccessWriter.NODE, accounts.millis()));
         return find(identity).orElseThrow(() -> FaultException.notFound(new Phrase("user"), name));
     }
 
@@ -92,12 +90,12 @@ public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWri
             return found.get();
         }
         // A node that is behind could give one person a second account.
-        StageFailures.await(writer.barrier());
+        StageFailures.await(accounts.barrier());
         String name = freeName(identity.name());
         String hash = newHash(identity, kind);
-        writer.ensure(
+        accounts.ensure(
                 () -> find(identity).isPresent(),
-                new AccessCommand.CreateUser(name, hash, AccessWriter.NODE, writer.millis()));
+                new AccessCommand.CreateUser(name, hash, AccessWriter.NODE, accounts.millis()));
         return find(identity).orElseThrow(() -> FaultException.notFound(new Phrase("user"), name));
     }
 
@@ -106,16 +104,16 @@ public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWri
         Author by = AccessWriter.NODE;
         for (String role : user.roles()) {
             if (!roles.contains(role)) {
-                writer.ensure(
+                accounts.ensure(
                         () -> current(user).filter(now -> now.roles().contains(role)).isEmpty(),
                         new AccessCommand.RevokeRole(
-                                role, Optional.of(user.name()), by, writer.millis()));
+                                role, Optional.of(user.name()), by, accounts.millis()));
             }
         }
         for (String role : roles) {
-            writer.ensure(
+            accounts.ensure(
                     () -> current(user).filter(now -> !now.roles().contains(role)).isEmpty(),
-                    new AccessCommand.GrantRole(role, user.name(), by, writer.millis()));
+                    new AccessCommand.GrantRole(role, user.name(), by, accounts.millis()));
         }
         return current(user)
                 .orElseThrow(() -> FaultException.notFound(new Phrase("user"), user.name()));
@@ -123,9 +121,7 @@ public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWri
 
     /** Returns the current state of an account, or empty if it has been removed. */
     Optional<User> current(User user) {
-        return accounts.view()
-                .users()
-                .get(user.name())
+        return accounts.user(user.name())
                 .filter(now -> now.passwordHash().equals(user.passwordHash()));
     }
 

@@ -183,14 +183,11 @@ public final class ProviderLogins {
                 users.stream()
                         .filter(user -> user.isAdmin() || !view.permissions(user.roles()).isEmpty())
                         .count();
-        if (mapping.rules().isEmpty() && (withRights == 0 || withRights < users.size())) {
-            findings.report(
-                    FindingKind.SSO_NO_RIGHTS
-                            .at(IdentityProvider.PLACE)
-                            .with("count", withRights)
-                            .with("total", users.size()));
-        } else {
-            findings.withdraw(FindingKind.SSO_NO_RIGHTS, IdentityProvider.PLACE.english());
-        }
+        findings.update(
+                mapping.rules().isEmpty() && (withRights == 0 || withRights < users.size()),
+                FindingKind.SSO_NO_RIGHTS
+                        .at(IdentityProvider.PLACE)
+                        .with("count", withRights)
+                        .with("total", users.size()));
     }
 }

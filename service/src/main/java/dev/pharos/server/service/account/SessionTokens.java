@@ -1,7 +1,6 @@
 package dev.pharos.server.service.account;
 
 import dev.pharos.core.access.AccessCommand.SetSigningKey;
-import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.access.User;
 import dev.pharos.server.auth.Secrets;
@@ -10,8 +9,6 @@ import dev.pharos.server.auth.TokenSigner;
 import dev.pharos.server.auth.TokenSigner.Claims;
 import dev.pharos.server.files.Sha256;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.state.SubjectMachine;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
@@ -25,9 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionTokens {
     private static final int MARK_BYTES = 9;
 
-    private final NodeRuntime runtime;
-    private final SubjectMachine<?, AccessView> accounts;
-    private final AccessWriter writer;
+    private final AccessWriter accounts;
     private final Settings settings;
     private volatile @Nullable KeyedSigner signer;
 
@@ -44,14 +39,8 @@ public final class SessionTokens {
 
     private record KeyedSigner(String key, TokenSigner signer) {}
 
-    public SessionTokens(
-            NodeRuntime runtime,
-            SubjectMachine<?, AccessView> accounts,
-            AccessWriter writer,
-            Settings settings) {
-        this.runtime = runtime;
+    public SessionTokens(AccessWriter accounts, Settings settings) {
         this.accounts = accounts;
-        this.writer = writer;
         this.settings = settings;
     }
 
@@ -66,7 +55,7 @@ public final class SessionTokens {
     private CompletionStage<Session> issue(String user, String hash, boolean isAdmin) {
         long seconds = settings.life().toSeconds();
         Claims claims =
-                new Claims(user, runtime.millis() / 1000 + seconds, Optional.of(mark(hash)));
+                new Claims(user, accounts.millis() / 1000 + seconds, Optional.of(mark(hash)));
         return signer().thenApply(
                         keyed -> new Session(user, keyed.signer().sign(claims), seconds, isAdmin));
     }
@@ -94,8 +83,8 @@ public final class SessionTokens {
                 new SetSigningKey(
                         Base64.getEncoder().encodeToString(key),
                         AccessWriter.NODE,
-                        runtime.millis());
-        return writer.append(Caller.NODE, command)
+                        accounts.millis());
+        return accounts.append(Caller.NODE, command)
                 .handle(
                         (_, failure) ->
                                 currentSigner()

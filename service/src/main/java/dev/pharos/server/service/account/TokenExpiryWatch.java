@@ -4,7 +4,6 @@ import dev.pharos.core.access.AccessView;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.function.Supplier;
 
 /** Warns the operator about API tokens that are in use and expire soon. Thread-safe. */
@@ -28,13 +27,7 @@ public record TokenExpiryWatch(Supplier<AccessView> accounts, Findings findings)
                 accounts.get().tokens().values().stream()
                         .filter(token -> token.isExpired(nowMillis + WARNING.toMillis()))
                         .filter(token -> nowMillis - token.lastUse().atMillis() < IN_USE.toMillis())
-                        .map(
-                                token ->
-                                        kind.at(token.name())
-                                                .with(
-                                                        "time",
-                                                        Instant.ofEpochSecond(
-                                                                token.expiresMillis() / 1000)))
+                        .map(token -> kind.at(token.name()).with("time", token.expiry()))
                         .toList());
     }
 }

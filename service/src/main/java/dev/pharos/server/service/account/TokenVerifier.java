@@ -3,14 +3,11 @@ package dev.pharos.server.service.account;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.access.User;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.TokenSigner;
 import dev.pharos.server.auth.TokenSigner.Claims;
-import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Principal;
-import dev.pharos.server.state.SubjectMachine;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -37,20 +34,14 @@ public final class TokenVerifier {
      */
     private static final long SKEW_MILLIS = 30_000;
 
-    private final NodeRuntime runtime;
-    private final SubjectMachine<?, AccessView> accounts;
+    private final AccessWriter accounts;
     private final SessionTokens sessions;
     private final ApiTokenLogins apiTokens;
     private final Map<String, VerifiedToken> verified = new ConcurrentHashMap<>();
     private final AtomicLong cacheBytes = new AtomicLong();
     private volatile Optional<ProviderLogins> provider = Optional.empty();
 
-    public TokenVerifier(
-            NodeRuntime runtime,
-            SubjectMachine<?, AccessView> accounts,
-            SessionTokens sessions,
-            ApiTokenLogins apiTokens) {
-        this.runtime = runtime;
+    public TokenVerifier(AccessWriter accounts, SessionTokens sessions, ApiTokenLogins apiTokens) {
         this.accounts = accounts;
         this.sessions = sessions;
         this.apiTokens = apiTokens;
@@ -72,15 +63,12 @@ public final class TokenVerifier {
         if (known.isPresent()) {
             return CompletableFuture.completedFuture(known.get());
         }
-        return provider.filter(_ -> TokenSigner.isForeign(token))
-                .map(
-                        logins ->
-                                logins.verify(token)
-                                        .thenApply(
-                                                checked ->
-                                                        remember(token, checked, ip)
-                                                                .orElseThrow(this::expired)))
-                .orElseGet(() -> CompletableFuture.completedFuture(verifyOwn(token, ip)));
+        if (provider.isEmpty() || !TokenSigner.isForeign(token)) {
+            return CompletableFuture.completedFuture(verifyOwn(token, ip));
+        }
+        return provider.get()
+                .verify(token)
+                .thenApply(checked -> remember(token, checked, ip).orElseThrow(this::expired));
     }
 
     /**
@@ -105,28 +93,18 @@ public final class TokenVerifier {
                         .orElseThrow(
                                 () -> invalid(new Phrase("the token is invalid; log in again")));
         long untilMillis = claims.expiresSeconds() * 1000 + SKEW_MILLIS;
-        if (untilMillis < runtime.millis()) {
+        if (untilMillis < accounts.millis()) {
             throw expired();
         }
         AccessView view = accounts.view();
         Optional<User> user = view.users().get(claims.user());
         if (user.isEmpty() && claims.user().startsWith(ApiToken.USER_PREFIX)) {
             Optional<ApiToken> found =
-                    view.tokenOfUser(claims.user())
-                            .filter(
-                                    one ->
-                                            claims.mark()
-                                                    .equals(
-                                                            Optional.of(
-                                                                    SessionTokens.mark(
-                                                                            one.hash()))));
+                    view.tokenOfUser(claims.user()).filter(one -> isMarkedWith(claims, one.hash()));
             return useApiToken(token, found, untilMillis, ip);
         }
         return user.filter(
-                        one ->
-                                claims.mark()
-                                        .map(SessionTokens.mark(one.passwordHash())::equals)
-                                        .orElse(true))
+                        one -> claims.mark().isEmpty() || isMarkedWith(claims, one.passwordHash()))
                 .flatMap(one -> remember(token, until(untilMillis, verified(one)), ip))
                 .orElseThrow(
                         () ->
@@ -146,15 +124,13 @@ public final class TokenVerifier {
     private VerifiedToken verified(User user) {
         Principal principal = new Principal.Account(user.name());
         return _ ->
-                accounts.view()
-                        .users()
-                        .get(user.name())
+                accounts.user(user.name())
                         .filter(now -> now.passwordHash().equals(user.passwordHash()))
                         .map(_ -> principal);
     }
 
     private VerifiedToken until(long untilMillis, VerifiedToken token) {
-        return ip -> untilMillis < runtime.millis() ? Optional.empty() : token.use(ip);
+        return ip -> untilMillis < accounts.millis() ? Optional.empty() : token.use(ip);
     }
 
     private Optional<Principal> remember(String token, VerifiedToken checked, String ip) {
@@ -179,6 +155,10 @@ public final class TokenVerifier {
      */
     private FaultException invalid(Phrase reason) {
         accounts.requireCaughtUp();
-        return new FaultException(new Fault.Unauthenticated(reason));
+        return FaultException.unauthenticated(reason);
+    }
+
+    private static boolean isMarkedWith(Claims claims, String hash) {
+        return claims.mark().equals(Optional.of(SessionTokens.mark(hash)));
     }
 }

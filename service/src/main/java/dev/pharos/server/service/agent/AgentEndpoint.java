@@ -60,8 +60,8 @@ public record AgentEndpoint(String address, int port, Map<String, String> proper
     private Instance instance(ServiceName service, String cluster) {
         Map<String, String> metadata = new TreeMap<>();
         properties.forEach((name, value) -> metadata.put(key(name), value));
-        String id = Instance.defaultId(address, port, cluster, service);
-        return new Instance(address, port, cluster, 1, true, true, true, metadata, id);
+        return Instance.at(service, new Instance.Address(address, port, cluster))
+                .withMetadata(metadata);
     }
 
     private static String key(String property) {

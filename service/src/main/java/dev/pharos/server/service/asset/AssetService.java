@@ -210,16 +210,15 @@ public final class AssetService {
                     files.forEach(file -> drafted.put(name.file(number, file.path()), file));
                     List<String> paths = files.stream().map(AssetFile::path).toList();
                     long now = versions.runtime().millis();
-                    return then.apply(
-                            before.withoutDraft()
-                                    .with(
-                                            new Version(
-                                                    number,
-                                                    Status.DRAFT,
-                                                    caller.user(),
-                                                    draft.commitMsg(),
-                                                    now,
-                                                    paths)));
+                    Version version =
+                            new Version(
+                                    number,
+                                    Status.DRAFT,
+                                    caller.user(),
+                                    draft.commitMsg(),
+                                    now,
+                                    paths);
+                    return then.apply(before.withoutDraft().with(version));
                 });
     }
 

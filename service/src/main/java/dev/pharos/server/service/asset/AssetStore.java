@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,15 +56,21 @@ record AssetStore(VersionStore store, AssetFormat format) {
 
     /** Returns the readable configurations of each skill and prompt in a namespace. */
     Map<AssetName, List<Configuration>> scan(Caller caller, Namespace namespace) {
-        Map<AssetName, List<Configuration>> found = new HashMap<>();
-        for (Configuration config : store.configs().all(caller, namespace)) {
-            AssetName.owning(config.key(), config.metadata())
+        return grouped(
+                store.configs().all(caller, namespace),
+                config -> AssetName.owning(config.key(), config.metadata()));
+    }
+
+    /** Groups configurations, and leaves out each configuration that belongs to no group. */
+    private static <K> Map<K, List<Configuration>> grouped(
+            List<Configuration> configs, Function<Configuration, Optional<K>> groupOf) {
+        Map<K, List<Configuration>> groups = new HashMap<>();
+        for (Configuration config : configs) {
+            groupOf.apply(config)
                     .ifPresent(
-                            name ->
-                                    found.computeIfAbsent(name, _ -> new ArrayList<>())
-                                            .add(config));
+                            key -> groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(config));
         }
-        return found;
+        return groups;
     }
 
     /**
@@ -119,31 +126,17 @@ record AssetStore(VersionStore store, AssetFormat format) {
     }
 
     private static Map<String, Version> versionsOf(List<Configuration> owned) {
-        Map<String, List<Configuration>> files = new HashMap<>();
-        for (Configuration config : owned) {
-            AssetName.versionAt(config.key())
-                    .ifPresent(
-                            number ->
-                                    files.computeIfAbsent(number, _ -> new ArrayList<>())
-                                            .add(config));
-        }
         Map<String, Version> versions = new HashMap<>();
-        files.forEach(
-                (number, configs) -> {
-                    Configuration.AuditStamp stamp = configs.getFirst().modified();
-                    List<String> paths =
-                            configs.stream().map(one -> AssetName.pathAt(one.key())).toList();
-                    versions.put(
-                            number,
-                            new Version(
-                                    number,
-                                    Status.OFFLINE,
-                                    stamp.author().user(),
-                                    "",
-                                    stamp.atMillis(),
-                                    paths));
-                });
+        grouped(owned, config -> AssetName.versionAt(config.key()))
+                .forEach((number, files) -> versions.put(number, offline(number, files)));
         return versions;
+    }
+
+    private static Version offline(String number, List<Configuration> files) {
+        Configuration.AuditStamp stamp = files.getFirst().modified();
+        List<String> paths = files.stream().map(one -> AssetName.pathAt(one.key())).toList();
+        return new Version(
+                number, Status.OFFLINE, stamp.author().user(), "", stamp.atMillis(), paths);
     }
 
     private static Index index(Asset asset) {
@@ -171,15 +164,12 @@ record AssetStore(VersionStore store, AssetFormat format) {
             Caller caller, Loaded before, Asset after, Map<ConfigKey, AssetFile> drafted) {
         AssetName name = before.name();
         List<ConfigEdit> edits = new ArrayList<>();
-        drafted.forEach(
-                (key, file) ->
-                        edits.add(
-                                store.read(caller, key)
-                                        .put(
-                                                file.stored(),
-                                                "text",
-                                                name.name(),
-                                                List.of(COMPLETE_TAG))));
+        for (Map.Entry<ConfigKey, AssetFile> file : drafted.entrySet()) {
+            Document former = store.read(caller, file.getKey());
+            edits.add(
+                    former.put(
+                            file.getValue().stored(), "text", name.name(), List.of(COMPLETE_TAG)));
+        }
 
         Optional<String> published = published(caller, name, after, drafted);
         if (!published.equals(before.published().text())) {

@@ -131,16 +131,13 @@ public final class MemoryGauge {
             return;
         }
         nearlyFull = now;
-        if (now) {
-            findings.report(
-                    FindingKind.MEMORY_NEARLY_FULL
-                            .at(kind.description())
-                            .with("percent", BEGIN_PERCENT)
-                            .with("size", format(limit()))
-                            .with("key", kind.key()));
-        } else {
-            findings.withdraw(FindingKind.MEMORY_NEARLY_FULL, kind.description().english());
-        }
+        findings.update(
+                now,
+                FindingKind.MEMORY_NEARLY_FULL
+                        .at(kind.description())
+                        .with("percent", BEGIN_PERCENT)
+                        .with("size", format(limit()))
+                        .with("key", kind.key()));
     }
 
     public static Phrase format(long bytes) {

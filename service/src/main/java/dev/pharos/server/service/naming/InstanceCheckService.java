@@ -58,8 +58,7 @@ public record InstanceCheckService(
         if (instance.ephemeral()) {
             return completedStage(Status.SELF_REPORTED);
         }
-        if (!stateMachine.settings().healthChecks().enabled()
-                || cluster.checker().type().equals(InstanceCluster.HealthChecker.NONE.type())) {
+        if (!stateMachine.settings().healthChecks().enabled() || !cluster.hasHealthCheck()) {
             return completedStage(Status.NOT_CHECKED);
         }
         Optional<InetAddress> address = literal(instance.ip());

@@ -57,12 +57,7 @@ public final class NamingWriter {
      * @param key the name of the setting for the total limit
      * @param share the limit for each client
      */
-    public record Limits(String key, long bytes, Share share) {
-        /** Creates limits that do not restrict individual clients. */
-        public Limits(String key, long bytes) {
-            this(key, bytes, new Share("", 100));
-        }
-    }
+    public record Limits(String key, long bytes, Share share) {}
 
     /**
      * The memory limit for one client, as a percentage of the total limit for naming data. It is

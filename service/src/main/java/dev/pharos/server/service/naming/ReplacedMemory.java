@@ -4,7 +4,6 @@ import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand.Register;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
@@ -87,7 +86,7 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
             case UpdateCluster update ->
                     stateMachine
                             .view(update.service())
-                            .map(view -> cluster(view, update.cluster().name()))
+                            .map(view -> view.cluster(update.cluster().name()))
                             .map(before -> bytes - update.cluster().bytes() + before.bytes())
                             .orElse(0L);
             case PersistentCommand.CreateService _,
@@ -99,12 +98,6 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
                     PersistentCommand.MarkHealth _ ->
                     0;
         };
-    }
-
-    private static InstanceCluster cluster(ServiceView view, String name) {
-        return view.definition()
-                .map(definition -> definition.clusters().get(name))
-                .orElseGet(() -> InstanceCluster.withDefaults(name));
     }
 
     /**

@@ -84,7 +84,7 @@ public record ServiceCatalogService(
         FaultException.throwIfPresent(validator.cluster(cluster.name()));
         boolean hadHealthCheck = hasHealthCheck(stateMachine.view(service), cluster.name());
         CompletionStage<Void> updated = appendIfExists(caller, new UpdateCluster(service, cluster));
-        return hasHealthCheck(cluster) || !hadHealthCheck
+        return cluster.hasHealthCheck() || !hadHealthCheck
                 ? updated
                 : updated.thenCompose(_ -> markAllHealthy(caller, service, cluster.name()));
     }
@@ -105,14 +105,7 @@ public record ServiceCatalogService(
     }
 
     private static boolean hasHealthCheck(Optional<ServiceView> view, String cluster) {
-        return view.flatMap(ServiceView::definition)
-                .map(definition -> definition.clusters().get(cluster))
-                .map(ServiceCatalogService::hasHealthCheck)
-                .orElse(true);
-    }
-
-    private static boolean hasHealthCheck(InstanceCluster cluster) {
-        return !cluster.checker().type().equals(InstanceCluster.HealthChecker.NONE.type());
+        return view.isEmpty() || view.get().cluster(cluster).hasHealthCheck();
     }
 
     public CompletionStage<Void> mergeMetadata(

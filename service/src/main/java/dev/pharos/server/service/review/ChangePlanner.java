@@ -165,11 +165,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         ConfigKey key = copy.key();
         ConfigKey from = new ConfigKey(copy.from(), key.group(), key.dataId());
         Optional<Version> found = current(caller, from);
-        Version version =
-                found.orElseThrow(
-                        () ->
-                                FaultException.notFound(
-                                        new Phrase("configuration"), from.toString()));
+        Version version = found.orElseThrow(() -> FaultException.notFound(from));
         requireMd5(from, found, copy.md5());
         ConfigEdit replacement =
                 new ConfigEdit.Replace(

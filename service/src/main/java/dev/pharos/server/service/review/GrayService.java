@@ -152,8 +152,7 @@ public record GrayService(ConfigService configs, ApprovedChanges approved, Names
     private ConfigView view(Caller caller, ConfigKey key) {
         return configs.find(caller, key)
                 .map(EncodedValue::value)
-                .orElseThrow(
-                        () -> FaultException.notFound(new Phrase("configuration"), key.toString()));
+                .orElseThrow(() -> FaultException.notFound(key));
     }
 
     private static GrayRelease gray(ConfigView view, String name) {

@@ -1,7 +1,6 @@
 package dev.pharos.server.service.review;
 
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -89,6 +88,7 @@ public record NamespaceGuard(
             if (AssetName.isPart(key)) {
                 throw needsExemption(new Phrase("skills and prompts"));
             }
+            Phrase hint = new Phrase(". If your role is exempt from the protection, log in first");
             throw FaultException.denied(
                     new Phrase("change"),
                     new Phrase(
@@ -96,13 +96,7 @@ public record NamespaceGuard(
                                             + " request in the console, with pharos config put"
                                             + " --request NOTE, or at /v3/admin/ops/request{hint}")
                             .with("key", key)
-                            .with(
-                                    "hint",
-                                    (known.user().isEmpty()
-                                            ? new Phrase(
-                                                    ". If your role is exempt from the protection,"
-                                                            + " log in first")
-                                            : "")));
+                            .with("hint", known.user().isEmpty() ? hint : ""));
         }
         log.access().requireWrite(known, key);
         return known;
@@ -169,10 +163,9 @@ public record NamespaceGuard(
     Caller requireLogin(Caller caller, Namespace namespace) {
         Caller known = identify(caller);
         if (known.user().isEmpty() && isProtected(namespace)) {
-            throw new FaultException(
-                    new Fault.Unauthenticated(
-                            new Phrase("the namespace {id} is protected: log in first")
-                                    .with("id", namespace.id())));
+            throw FaultException.unauthenticated(
+                    new Phrase("the namespace {id} is protected: log in first")
+                            .with("id", namespace.id()));
         }
         return known;
     }

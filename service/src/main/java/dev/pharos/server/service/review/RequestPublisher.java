@@ -93,16 +93,13 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ApprovedCha
     void requireCurrent(Caller caller, ChangeRequest request) {
         List<ConfigKey> outdated = planner.outdated(caller, request.proposal().changes());
         if (!outdated.isEmpty()) {
+            Phrase hint = new Phrase(". Its author has to revise it");
             throw request.refusal(
                     new Phrase(
                                     "conflict, so nothing was published; these configurations have"
                                             + " changed since the request was saved: {keys}{hint}")
                             .with("keys", ConfigKey.briefPhrase(outdated))
-                            .with(
-                                    "hint",
-                                    (request.reverts() == 0
-                                            ? new Phrase(". Its author has to revise it")
-                                            : "")));
+                            .with("hint", request.reverts() == 0 ? hint : ""));
         }
     }
 
@@ -188,17 +185,12 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ApprovedCha
                             : "nothing was published");
             Author by = publication.by().author();
             Caller caller = new Caller(by.ip(), "", "", by.user());
-            Optional<Phrase> failure =
-                    isApplied
-                            ? Optional.empty()
-                            : Optional.of(
-                                    new Phrase(
-                                            "the publication was interrupted, and nothing was"
-                                                    + " published"));
             if (isApplied) {
                 audit(publication.by(), log.find(publication.request()));
             }
-            end(caller, publication.number(), failure);
+            Phrase failure =
+                    new Phrase("the publication was interrupted, and nothing was published");
+            end(caller, publication.number(), isApplied ? Optional.empty() : Optional.of(failure));
         } catch (FaultException e) {
             // Log only at debug level, because the operator already gets a separate warning when
             // the configuration storage is unreachable.

@@ -84,12 +84,7 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
      * instances. This is used when a version is published with a fixed address.
      */
     public void replace(Caller caller, ServiceName service, Instance.Address address) {
-        String ip = address.ip();
-        int port = address.port();
-        String cluster = address.cluster();
-        String id = Instance.defaultId(ip, port, cluster, service);
-        Instance instance =
-                new Instance(ip, port, cluster, 1, true, true, false, new TreeMap<>(), id);
+        Instance instance = Instance.at(service, address).withEphemeral(false);
         ServiceDefinition definition =
                 ServiceDefinition.DEFAULT.withClusters(
                         new TreeMap<>(Map.of(UNCHECKED.name(), UNCHECKED)));

@@ -100,16 +100,12 @@ public final class WebhookDispatcher {
     }
 
     private void report(String name, DeliveryStatus status) {
-        if (status.failures() >= FAILURES_REPORTED) {
-            findings.report(FindingKind.WEBHOOK_FAILING.at(name).with("count", status.failures()));
-        } else {
-            findings.withdraw(FindingKind.WEBHOOK_FAILING, name);
-        }
-        if (status.dropped() > 0
-                && log.runtime().millis() - status.droppedMillis() < DROPS_REPORTED.toMillis()) {
-            findings.report(FindingKind.WEBHOOK_DROPPED.at(name).with("count", status.dropped()));
-        } else {
-            findings.withdraw(FindingKind.WEBHOOK_DROPPED, name);
-        }
+        findings.update(
+                status.failures() >= FAILURES_REPORTED,
+                FindingKind.WEBHOOK_FAILING.at(name).with("count", status.failures()));
+        long sinceDropMillis = log.runtime().millis() - status.droppedMillis();
+        findings.update(
+                status.dropped() > 0 && sinceDropMillis < DROPS_REPORTED.toMillis(),
+                FindingKind.WEBHOOK_DROPPED.at(name).with("count", status.dropped()));
     }
 }

@@ -132,6 +132,15 @@ public interface Findings {
      */
     void withdraw(FindingKind kind, String place);
 
+    /** Reports the finding while its problem exists, and otherwise withdraws it. */
+    default void update(boolean exists, Finding finding) {
+        if (exists) {
+            report(finding);
+        } else {
+            withdraw(finding.kind(), finding.place());
+        }
+    }
+
     /** Reports these findings of one kind, and withdraws all other findings of that kind. */
     default void replace(FindingKind kind, List<Finding> current) {
         List<String> places = current.stream().map(Finding::place).toList();

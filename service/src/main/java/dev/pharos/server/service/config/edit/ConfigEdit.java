@@ -73,12 +73,6 @@ public sealed interface ConfigEdit {
                     expected);
         }
 
-        /** Returns an unconditional edit that publishes a plain text. */
-        public static Replace of(ConfigKey key, String text) {
-            return new Replace(
-                    key, text, "", "", ConfigMetadata.NONE, Optional.empty(), Optional.empty());
-        }
-
         public ConfigContent content() {
             return ConfigContent.of(text, type, encryptedKey);
         }

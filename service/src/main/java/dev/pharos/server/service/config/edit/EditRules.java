@@ -111,10 +111,7 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
                 patch.text()
                         .map(given -> inClear(key, given))
                         .or(() -> content.map(ConfigContent::text))
-                        .orElseThrow(
-                                () ->
-                                        FaultException.notFound(
-                                                new Phrase("configuration"), key.toString()));
+                        .orElseThrow(() -> FaultException.notFound(key));
         String type =
                 patch.type()
                         .or(() -> content.map(ConfigContent::type))

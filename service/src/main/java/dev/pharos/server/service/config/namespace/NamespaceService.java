@@ -1,5 +1,6 @@
 package dev.pharos.server.service.config.namespace;
 
+import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigCommand.CreateNamespace;
 import dev.pharos.core.config.ConfigCommand.RemoveNamespace;
 import dev.pharos.core.config.ConfigCommand.UpdateNamespace;
@@ -84,21 +85,15 @@ public record NamespaceService(
         if (definition(requested).filter(NamespaceDefinition::removed).isPresent()) {
             return update(caller, requested, name, desc);
         }
-        Optional<Fault> fault = checkName(name).or(() -> checkDesc(desc));
-        return fault.isPresent()
-                ? OutcomeStages.refused(fault.get())
-                : log.append(
-                        caller,
-                        new CreateNamespace(validOrRandom(id), name, desc, runtime.millis()));
+        var create = new CreateNamespace(validOrRandom(id), name, desc, runtime.millis());
+        return appendIfValid(caller, name, desc, create);
     }
 
     public CompletionStage<Void> update(
             Caller caller, Namespace namespace, String name, String desc) {
         log.access().requireAdmin(caller, new Phrase("namespaces"));
-        Optional<Fault> fault = checkName(name).or(() -> checkDesc(desc));
-        return fault.isPresent()
-                ? OutcomeStages.refused(fault.get())
-                : log.append(caller, new UpdateNamespace(namespace, name, desc, runtime.millis()));
+        var update = new UpdateNamespace(namespace, name, desc, runtime.millis());
+        return appendIfValid(caller, name, desc, update);
     }
 
     /**
@@ -164,20 +159,16 @@ public record NamespaceService(
                                 .toString());
     }
 
-    private static Optional<Fault> checkDesc(String desc) {
+    private CompletionStage<Void> appendIfValid(
+            Caller caller, String name, String desc, ConfigCommand command) {
+        if (name.isBlank() || name.length() > NAME_MAX) {
+            Phrase expected = new Phrase("1 to {max} characters").with("max", NAME_MAX);
+            return OutcomeStages.refused(new Fault.Invalid("namespaceName", name, expected));
+        }
         return desc.length() <= DESC_MAX
-                ? Optional.empty()
-                : Optional.of(new Fault.TooLarge("namespaceDesc", desc.length(), DESC_MAX));
-    }
-
-    private static Optional<Fault> checkName(String name) {
-        return name.isBlank() || name.length() > NAME_MAX
-                ? Optional.of(
-                        new Fault.Invalid(
-                                "namespaceName",
-                                name,
-                                new Phrase("1 to {max} characters").with("max", NAME_MAX)))
-                : Optional.empty();
+                ? log.append(caller, command)
+                : OutcomeStages.refused(
+                        new Fault.TooLarge("namespaceDesc", desc.length(), DESC_MAX));
     }
 
     /**
