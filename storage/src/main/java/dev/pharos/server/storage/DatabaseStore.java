@@ -12,7 +12,6 @@ import dev.pharos.server.spi.store.ClusterStore;
 import dev.pharos.server.spi.store.ConfigReplica;
 import dev.pharos.server.spi.store.ContentStore;
 import dev.pharos.server.spi.store.NacosAccounts;
-import dev.pharos.server.spi.store.SafeguardStore;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -68,12 +67,6 @@ public interface DatabaseStore extends CatchUpStatus, AutoCloseable {
 
     /** Returns an object that reads and writes the user accounts in Nacos' tables. */
     NacosAccounts accounts(CommonAccounts common);
-
-    /**
-     * Returns the database table that records which namespaces are protected or have a syntax
-     * check.
-     */
-    SafeguardStore safeguards();
 
     /**
      * Returns access to the stored contents of configurations, so that they can be encrypted or

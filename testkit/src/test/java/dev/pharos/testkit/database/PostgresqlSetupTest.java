@@ -112,7 +112,10 @@ final class PostgresqlSetupTest {
                             .message()
                             .replaceFirst(".*run: (.*;)\\).*", "$1"));
             node.awaitWritable();
-            node.log().safeguards().add(new Safeguard(Safeguard.Kind.PROTECTION, Namespace.PUBLIC));
+            node.log()
+                    .recovery()
+                    .safeguards()
+                    .add(new Safeguard(Safeguard.Kind.PROTECTION, Namespace.PUBLIC));
             node.publish("a", "one");
         }
         assertThat(server.rows("nacos", "SELECT id FROM team.config_info WHERE data_id = 'a'"))

@@ -77,7 +77,7 @@ public record ChangeLog(CommandCodec codec) {
     public record Change(UUID operation, ConfigCommand command, CommitStamp stamp) {}
 
     /** Returns the position at the end of the log. */
-    public Position end(Session session) throws SQLException {
+    public static Position end(Session session) throws SQLException {
         return observe(session, "s.revision").position();
     }
 
@@ -86,12 +86,12 @@ public record ChangeLog(CommandCodec codec) {
      * revision}. A node passes its last applied revision. If the operation id differs from the id
      * that the node remembers, the database has lost that change.
      */
-    public Observed check(Session session, long revision) throws SQLException {
+    public static Observed check(Session session, long revision) throws SQLException {
         return observe(session, Long.toString(revision));
     }
 
     /** Returns the operation id of each revision in the log, starting with {@code first}. */
-    public Map<Long, UUID> operations(Session session, long first) throws SQLException {
+    public static Map<Long, UUID> operations(Session session, long first) throws SQLException {
         Map<Long, UUID> all = new HashMap<>();
         session.each(
                 "SELECT revision, operation_id FROM pharos_change WHERE revision >= ?",
@@ -101,7 +101,7 @@ public record ChangeLog(CommandCodec codec) {
     }
 
     /** Returns the oldest revision in the log, or 0 if the log is empty. */
-    public long oldest(Session session) throws SQLException {
+    public static long oldest(Session session) throws SQLException {
         return session.number("SELECT MIN(revision) FROM pharos_change");
     }
 
@@ -128,7 +128,7 @@ public record ChangeLog(CommandCodec codec) {
     }
 
     /** Returns the revision of an operation, if it was committed. */
-    public Optional<Long> find(Session session, UUID operation) throws SQLException {
+    public static Optional<Long> find(Session session, UUID operation) throws SQLException {
         return session.findNumber(
                 "SELECT revision FROM pharos_change WHERE operation_id = ?",
                 (Object) bytes(operation));
@@ -137,11 +137,11 @@ public record ChangeLog(CommandCodec codec) {
     /**
      * Returns whether the configurations of a data folder have been imported into this database.
      */
-    public boolean hasTakenOver(Session session) throws SQLException {
+    public static boolean hasTakenOver(Session session) throws SQLException {
         return session.hasRows("SELECT id FROM pharos_state WHERE id = " + TAKEN_OVER);
     }
 
-    public void rememberTakeOver(Session session) throws SQLException {
+    public static void rememberTakeOver(Session session) throws SQLException {
 
         beginStateChange(session);
         session.update(
@@ -155,13 +155,13 @@ public record ChangeLog(CommandCodec codec) {
      * Returns the number of the last history row that was imported from a data folder, or 0 if
      * there is none.
      */
-    public long copiedHistory(Session session) throws SQLException {
+    public static long copiedHistory(Session session) throws SQLException {
         return session.findNumber("SELECT revision FROM pharos_state WHERE id = " + COPIED_HISTORY)
                 .orElse(0L);
     }
 
     /** Records that all history rows that exist now were imported from a data folder. */
-    public void rememberCopiedHistory(WriteBatch batch) {
+    public static void rememberCopiedHistory(WriteBatch batch) {
         batch.add(
                 batch.dialect()
                         .insertIfAbsent(
@@ -180,7 +180,7 @@ public record ChangeLog(CommandCodec codec) {
      * Ends the session of another node that hangs while it holds the lock of the change log. Its
      * transaction is rolled back.
      */
-    public void endHangingWriter(Session session) throws SQLException {
+    public static void endHangingWriter(Session session) throws SQLException {
         if (session.hasRows(session.dialect().endHangingSessions("pharos_state"))) {
             LOG.warn(
                     "ended the database session of another node, because that node has hung for 5 s"
@@ -192,7 +192,8 @@ public record ChangeLog(CommandCodec codec) {
      * Runs a transaction, and repeats it for some seconds while it cannot get a lock. The large
      * write of another node holds the lock for longer than one attempt waits.
      */
-    public void repeatWhileLocked(Session session, Session.Work transaction) throws SQLException {
+    public static void repeatWhileLocked(Session session, Session.Work transaction)
+            throws SQLException {
         for (int attempt = 1; ; attempt++) {
             try {
                 transaction.run();
@@ -209,7 +210,7 @@ public record ChangeLog(CommandCodec codec) {
     }
 
     /** Locks the change log against other writers until the transaction ends. */
-    public Head lock(Session session) throws SQLException {
+    public static Head lock(Session session) throws SQLException {
         return lock(session, List.of());
     }
 
@@ -217,7 +218,7 @@ public record ChangeLog(CommandCodec codec) {
      * Locks the change log against other writers, and runs the given queries in the same round
      * trip.
      */
-    public Head lock(Session session, List<Session.Query> others) throws SQLException {
+    public static Head lock(Session session, List<Session.Query> others) throws SQLException {
         List<Head> head = new ArrayList<>();
         List<Session.Query> all = new ArrayList<>();
         String select =
@@ -269,7 +270,7 @@ public record ChangeLog(CommandCodec codec) {
     }
 
     /** Sets the newest revision in {@code pharos_state}. Call this before the commit. */
-    public void advance(WriteBatch batch, long revision) {
+    public static void advance(WriteBatch batch, long revision) {
         batch.add("UPDATE pharos_state SET revision = ? WHERE id = 1", revision);
     }
 
@@ -277,7 +278,7 @@ public record ChangeLog(CommandCodec codec) {
      * Forces all nodes to reload all tables. To do that, it commits a new revision without a
      * command. Each node sees the gap in the change log and reloads.
      */
-    public void skip(Session session) throws SQLException {
+    public static void skip(Session session) throws SQLException {
         WriteBatch batch = new WriteBatch(session.dialect());
         advance(batch, lock(session).revision() + 1);
         batch.commit(session);
@@ -287,7 +288,7 @@ public record ChangeLog(CommandCodec codec) {
      * Tests whether the database accepts writes, with an update that changes nothing. Fails if the
      * database is read-only.
      */
-    public void probe(Session session) throws SQLException {
+    public static void probe(Session session) throws SQLException {
         String sql = "UPDATE pharos_state SET revision = revision WHERE id = 1";
         var update = new WriteBatch.Statement(sql, List.of());
         var isWritable =
@@ -310,17 +311,16 @@ public record ChangeLog(CommandCodec codec) {
      * Repairs {@code pharos_state} if its revision is lower than the last revision in {@code
      * pharos_change}, and commits. This can happen if only some tables were restored from a dump.
      */
-    public void repair(Session session) throws SQLException {
-        List<Long> behind =
-                session.query(
+    public static void repair(Session session) throws SQLException {
+        Optional<Long> behind =
+                session.findNumber(
                         "SELECT c.last FROM pharos_state s JOIN (SELECT MAX(revision) AS last FROM"
-                                + " pharos_change) c ON s.revision < c.last WHERE s.id = 1",
-                        row -> row.number(1));
-        if (!behind.isEmpty()) {
+                                + " pharos_change) c ON s.revision < c.last WHERE s.id = 1");
+        if (behind.isPresent()) {
             session.update(
                     "UPDATE pharos_state SET revision = ? WHERE id = 1 AND revision < ?",
-                    behind.getFirst(),
-                    behind.getFirst());
+                    behind.get(),
+                    behind.get());
             session.commit();
         }
     }
@@ -351,7 +351,7 @@ public record ChangeLog(CommandCodec codec) {
     }
 
     /** Deletes a limited number of old changes. Returns whether more old changes may remain. */
-    public boolean purge(Session session) throws SQLException {
+    public static boolean purge(Session session) throws SQLException {
         String old =
                 "gmt_create < NOW() - INTERVAL '"
                         + KEPT_HOURS

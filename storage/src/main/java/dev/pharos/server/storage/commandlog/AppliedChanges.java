@@ -60,10 +60,9 @@ final class AppliedChanges {
      * @param applied the newest revision that this node has applied
      * @param present the newest revision in the database
      */
-    Optional<Lost> lost(Session session, ChangeLog changes, long applied, long present)
-            throws SQLException {
+    Optional<Lost> lost(Session session, long applied, long present) throws SQLException {
         long oldest = latest.isEmpty() ? applied : latest.getFirst().revision();
-        Map<Long, UUID> there = changes.operations(session, oldest);
+        Map<Long, UUID> there = ChangeLog.operations(session, oldest);
         long common =
                 latest.stream()
                         .filter(one -> one.operation().equals(there.get(one.revision())))

@@ -145,7 +145,7 @@ public final class ChangeApplier {
 
     /** Applies the changes of other nodes. */
     void follow(Session session) throws SQLException {
-        ChangeLog.Observed now = changes.check(session, applied.revision());
+        ChangeLog.Observed now = ChangeLog.check(session, applied.revision());
         boolean isLevel = now.position().equals(applied) && guard.isKnown(now.databaseId());
         if (isLevel) {
             // Store the database id. The database may have received its id only after the last
@@ -177,7 +177,7 @@ public final class ChangeApplier {
         if (now.operation().isPresent()) {
             return true;
         }
-        long oldest = changes.oldest(session);
+        long oldest = ChangeLog.oldest(session);
         // The change log has no row for the last change that this node applied. If older rows still
         // exist, the row was lost, because a purge would have deleted the older rows first. An
         // empty change log proves nothing: somebody may be restoring a SQL dump.
@@ -301,8 +301,8 @@ public final class ChangeApplier {
     }
 
     private synchronized void replaceState(Session session) throws SQLException {
-        changes.repair(session);
-        ChangeLog.Position end = changes.end(session);
+        ChangeLog.repair(session);
+        ChangeLog.Position end = ChangeLog.end(session);
         DatabaseIdentity identity = DatabaseIdentity.read(session);
         Tables now = Tables.open(session, TableColumns.read(session));
         ConfigState.Snapshot served = served();
@@ -348,9 +348,9 @@ public final class ChangeApplier {
     private Optional<AppliedChanges.Lost> lost(Session session, ConfigState.Snapshot served)
             throws SQLException {
         long revision = served.counters().revision();
-        ChangeLog.Position now = changes.check(session, revision).position();
+        ChangeLog.Position now = ChangeLog.check(session, revision).position();
         return now.revision() < revision || isLost(session, now)
-                ? recent.lost(session, changes, revision, now.revision())
+                ? recent.lost(session, revision, now.revision())
                 : Optional.empty();
     }
 

@@ -27,15 +27,12 @@ final class ClusterStoreCheck {
 
     private final NodeRuntime runtime;
     private final ClusterStore cluster;
-    private final ChangeLog changes;
     private final ReloadGuard guard;
     private long checkedNanos;
 
-    ClusterStoreCheck(
-            NodeRuntime runtime, ClusterStore cluster, ChangeLog changes, ReloadGuard guard) {
+    ClusterStoreCheck(NodeRuntime runtime, ClusterStore cluster, ReloadGuard guard) {
         this.runtime = runtime;
         this.cluster = cluster;
-        this.changes = changes;
         this.guard = guard;
     }
 
@@ -90,7 +87,7 @@ final class ClusterStoreCheck {
             if (identity.id() != position.databaseId()) {
                 return identity.succeeds(position.databaseId());
             }
-            ChangeLog.Position here = changes.check(session, position.revision()).position();
+            ChangeLog.Position here = ChangeLog.check(session, position.revision()).position();
             boolean isOtherChange =
                     here.operation().isPresent()
                             && position.operation().isPresent()

@@ -12,7 +12,6 @@ import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.store.ClusterStore;
 import dev.pharos.server.spi.store.ContentStore;
 import dev.pharos.server.spi.store.NacosAccounts;
-import dev.pharos.server.spi.store.SafeguardStore;
 import dev.pharos.server.storage.ChangeHints;
 import dev.pharos.server.storage.CommonAccounts;
 import dev.pharos.server.storage.ConflictPolicy;
@@ -70,16 +69,16 @@ public final class DatabaseLog implements DatabaseStore {
         this.recovery =
                 new TableRecovery(
                         new Connector(settings.databases(), dependencies.cluster()),
-                        changes,
                         applier::served,
                         guard,
-                        this);
+                        this,
+                        new SafeguardTable(writable, this::refusal));
         this.worker =
                 new DatabaseWorker(
                         runtime, settings, dependencies, writable, changes, guard, applier);
         this.isOpenByDefault = settings.isOpenByDefault();
         this.scanner = new ExternalChangeScanner(this, dependencies);
-        this.purger = new HistoryPurger(writable, changes);
+        this.purger = new HistoryPurger(writable);
         this.copy =
                 new LocalCopyWriter(runtime, dependencies.copy(), dependencies.replica(), applier);
     }
@@ -122,11 +121,6 @@ public final class DatabaseLog implements DatabaseStore {
     @Override
     public NacosAccounts accounts(CommonAccounts common) {
         return new AccountTables(writable, common, guard::isHolding);
-    }
-
-    @Override
-    public SafeguardStore safeguards() {
-        return new SafeguardTable(writable, this::refusal);
     }
 
     @Override
@@ -190,7 +184,7 @@ public final class DatabaseLog implements DatabaseStore {
                                                                         + " yet"))));
             }
             new DataFolderImport(former, bodies, policy)
-                    .copyTo(this, writable, dependencies.replica(), changes);
+                    .copyTo(this, writable, dependencies.replica());
         }
         copy.start();
     }

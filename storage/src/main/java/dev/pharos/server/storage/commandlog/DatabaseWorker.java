@@ -91,7 +91,6 @@ final class DatabaseWorker {
     private final DatabaseStatus status;
     private final FindingWatch findingWatch;
     private final SubmissionQueue queue;
-    private final ChangeLog changes;
     private final ReloadGuard guard;
     private final ClusterStoreCheck storeCheck;
     private final TableCheck tables;
@@ -138,13 +137,12 @@ final class DatabaseWorker {
         this.runtime = runtime;
         this.dependencies = dependencies;
         this.writable = writable;
-        this.changes = changes;
         this.guard = guard;
         this.applier = applier;
         this.connector = new Connector(settings.databases());
         this.status = new DatabaseStatus(runtime);
         this.queue = new SubmissionQueue(settings.waitingMax(), settings.waitingBytesMax());
-        this.storeCheck = new ClusterStoreCheck(runtime, dependencies.cluster(), changes, guard);
+        this.storeCheck = new ClusterStoreCheck(runtime, dependencies.cluster(), guard);
         this.tables = new TableCheck(applier, guard, settings.isOpenByDefault());
         this.newConnections =
                 new NewConnectionCheck(runtime, connector, () -> status.refusal().isEmpty());
@@ -369,18 +367,18 @@ final class DatabaseWorker {
         }
         tables.require(session, columns, connector.place());
         OwnTables.create(session, columns);
-        changes.endHangingWriter(session);
+        ChangeLog.endHangingWriter(session);
         session.commit();
         if ((connector.hasOthers() && applier.isCurrent()) || isBehind(session)) {
             // Makes sure that this server accepts writes before loading from it. A read-only
             // replica may lag behind, and its old data must not replace the configurations in
             // memory.
-            changes.probe(session);
+            ChangeLog.probe(session);
             session.rollback();
         }
         applier.open(session, columns);
         if (connector.hasOthers()) {
-            changes.probe(session);
+            ChangeLog.probe(session);
             session.rollback();
         }
         writer.open(session);
@@ -406,7 +404,7 @@ final class DatabaseWorker {
 
     /** Returns whether the database is missing changes that this node already serves. */
     private boolean isBehind(Session session) throws SQLException {
-        return changes.end(session).revision() < applier.served().counters().revision();
+        return ChangeLog.end(session).revision() < applier.served().counters().revision();
     }
 
     /**
@@ -459,7 +457,7 @@ final class DatabaseWorker {
                 writer.write(session, group);
                 hints.ifPresent(ChangeHints::send);
             } else if (status.isStale()) {
-                changes.repeatWhileLocked(session, () -> changes.probe(session));
+                ChangeLog.repeatWhileLocked(session, () -> ChangeLog.probe(session));
                 session.rollback();
                 if (guard.knownId() == DatabaseIdentity.NONE) {
                     DatabaseIdentity.assign(session);
@@ -490,7 +488,7 @@ final class DatabaseWorker {
                 isDemoted = true;
                 return;
             }
-            changes.endHangingWriter(session);
+            ChangeLog.endHangingWriter(session);
             applier.follow(session);
             Fault fault = status.fails(SqlErrors.findingOf(e), takesNoWrites(connector.place(), e));
             writer.refuse(fault);

@@ -5,6 +5,7 @@ import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.store.ConfigReplica;
 import dev.pharos.server.storage.DatabaseStore;
+import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.SessionOption;
@@ -150,7 +151,7 @@ final class ExternalChangeScanner implements AutoCloseable {
 
     private void scan(Session now) throws SQLException {
         TableComparison.Depth depth = depth();
-        long revision = log.changes.end(now).revision();
+        long revision = ChangeLog.end(now).revision();
         TableComparison tables = new TableComparison(now, depth);
         report(tables.unreadable());
         log.barrier().toCompletableFuture().join();
@@ -172,7 +173,7 @@ final class ExternalChangeScanner implements AutoCloseable {
             LOG.info(
                     "the tables were changed from outside Pharos, so all configurations are"
                             + " reloaded");
-            log.changes.skip(now);
+            ChangeLog.skip(now);
             missing = Set.of();
         }
         if (depth == TableComparison.Depth.CONTENT) {

@@ -93,9 +93,9 @@ final class GroupWriter {
     void open(Session session) throws SQLException {
         List<Submission> lost = new ArrayList<>();
         if (!taken.isEmpty()) {
-            applier.catchUp(session, changes.lock(session).revision());
+            applier.catchUp(session, ChangeLog.lock(session).revision());
             for (Submission one : taken) {
-                Optional<Long> revision = changes.find(session, one.operation());
+                Optional<Long> revision = ChangeLog.find(session, one.operation());
                 if (revision.isPresent()) {
                     one.reply().complete(new ConfigOutcome.Done(revision.get()));
                 } else if (one.hasFailed()) {
@@ -192,7 +192,7 @@ final class GroupWriter {
         }
         for (int attempt = 1; ; attempt++) {
             try {
-                changes.repeatWhileLocked(session, () -> transact(session, group));
+                ChangeLog.repeatWhileLocked(session, () -> transact(session, group));
                 return;
             } catch (SQLException e) {
                 if (SqlErrors.DUPLICATE.match(e) && attempt == 1) {
@@ -239,7 +239,7 @@ final class GroupWriter {
                 }
             }
         }
-        Tables.Transaction transaction = applier.tables().begin(session, changes, keys);
+        Tables.Transaction transaction = applier.tables().begin(session, keys);
         ChangeLog.Head head = transaction.head();
         applier.catchUp(session, head.revision());
         if (!keys.isEmpty() && transaction.rows().isEmpty()) {
@@ -262,7 +262,7 @@ final class GroupWriter {
             return;
         }
         if (revision > head.revision()) {
-            changes.advance(transaction.batch(), revision);
+            ChangeLog.advance(transaction.batch(), revision);
             transaction.batch().commit(session);
         } else {
             session.rollback();

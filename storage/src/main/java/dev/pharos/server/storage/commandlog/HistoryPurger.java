@@ -19,12 +19,10 @@ final class HistoryPurger implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
     private final Connector connector;
-    private final ChangeLog changes;
     private volatile boolean closed;
 
-    HistoryPurger(Connector connector, ChangeLog changes) {
+    HistoryPurger(Connector connector) {
         this.connector = connector;
-        this.changes = changes;
     }
 
     void purge(PurgeHistory command) {
@@ -32,7 +30,7 @@ final class HistoryPurger implements AutoCloseable {
         try (Session session = connector.open()) {
             HistoryTable history = new HistoryTable(TableColumns.read(session));
             repeat(session, _ -> history.purge(session, ageMillis));
-            repeat(session, changes::purge);
+            repeat(session, ChangeLog::purge);
         } catch (SQLException e) {
             LOG.warn("could not delete old history from the database: {}", SqlErrors.message(e));
         }

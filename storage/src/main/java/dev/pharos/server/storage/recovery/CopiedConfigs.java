@@ -30,12 +30,12 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
      * Restores the original times of the configurations, and removes the extra history rows that
      * the import has added. Then makes all nodes reload the tables.
      */
-    void restoreTimes(Session session, ChangeLog changes) throws SQLException {
+    void restoreTimes(Session session) throws SQLException {
         Map<ConfigKey, Configuration> originals = new HashMap<>();
         for (ConfigView view : former.views()) {
             view.formal().ifPresent(formal -> originals.put(view.key(), formal));
         }
-        long copiedHistory = changes.copiedHistory(session);
+        long copiedHistory = ChangeLog.copiedHistory(session);
         session.rollback(); // The lock below must begin its transaction.
 
         for (List<ConfigCommand> part : WriteBatch.parts(commands)) {
@@ -47,10 +47,10 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
             }
             // Locks the change log for only one batch at a time, so that other nodes can publish
             // between the batches.
-            changes.lock(session);
+            ChangeLog.lock(session);
             batch.commit(session);
         }
-        changes.skip(session);
+        ChangeLog.skip(session);
     }
 
     private static void restore(

@@ -31,16 +31,16 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
      * Copies the history rows in one transaction. It also skips one revision number in the change
      * log, which makes all nodes reload the tables.
      */
-    void copyTo(Session session, ChangeLog changes) throws SQLException {
-        long revision = changes.lock(session).revision();
+    void copyTo(Session session) throws SQLException {
+        long revision = ChangeLog.lock(session).revision();
         if (rows.isEmpty() || !Tables.isEmpty(session, "his_config_info")) {
             session.rollback();
             return;
         }
         write(session);
         WriteBatch end = new WriteBatch(session.dialect());
-        changes.rememberCopiedHistory(end);
-        changes.advance(end, revision + 1);
+        ChangeLog.rememberCopiedHistory(end);
+        ChangeLog.advance(end, revision + 1);
         end.commit(session);
     }
 

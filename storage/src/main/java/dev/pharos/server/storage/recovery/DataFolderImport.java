@@ -35,23 +35,22 @@ public record DataFolderImport(
      * @param replica the state that was loaded from the database
      * @throws IOException with a one-line message that says what an operator must do
      */
-    public void copyTo(
-            DatabaseStore log, Connector connector, ConfigReplica replica, ChangeLog changes)
+    public void copyTo(DatabaseStore log, Connector connector, ConfigReplica replica)
             throws IOException {
         try {
             List<ConfigCommand> commands;
             boolean isFirst;
             try (Session session = connector.open()) {
-                isFirst = !changes.hasTakenOver(session);
+                isFirst = !ChangeLog.hasTakenOver(session);
                 ConfigState.Snapshot present = replica.snapshot().toCompletableFuture().join();
                 commands =
                         new DataFolderConfigs(
-                                        former, present, isFirst, changes.copiedHistory(session))
+                                        former, present, isFirst, ChangeLog.copiedHistory(session))
                                 .commands(policy);
                 session.rollback();
                 DataFolderConfigs.requireStorable(session.dialect(), commands);
                 if (isFirst) {
-                    new DataFolderHistory(former.history(), bodies).copyTo(session, changes);
+                    new DataFolderHistory(former.history(), bodies).copyTo(session);
                 }
             }
             for (List<ConfigCommand> group : WriteBatch.parts(commands)) {
@@ -61,9 +60,9 @@ public record DataFolderImport(
             // long that the database closes it.
             try (Session session = connector.open()) {
                 if (isFirst && !commands.isEmpty()) {
-                    new CopiedConfigs(former, commands).restoreTimes(session, changes);
+                    new CopiedConfigs(former, commands).restoreTimes(session);
                 }
-                changes.rememberTakeOver(session);
+                ChangeLog.rememberTakeOver(session);
             }
         } catch (SQLException e) {
             throw new PhrasedException(

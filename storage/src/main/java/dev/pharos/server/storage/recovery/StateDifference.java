@@ -101,17 +101,14 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
      * Optional.empty()}, because the tables do not distinguish the two.
      */
     private static ConfigMetadata explicit(ConfigMetadata metadata) {
+        ConfigMetadata given = metadata.withoutEmpty();
         return new ConfigMetadata(
                 metadata.app().or(() -> Optional.of("")),
                 metadata.tags().or(() -> Optional.of(List.of())),
-                given(metadata.desc()),
-                given(metadata.use()),
-                given(metadata.effect()),
-                given(metadata.schema()));
-    }
-
-    private static Optional<String> given(Optional<String> text) {
-        return text.filter(one -> !one.isEmpty());
+                given.desc(),
+                given.use(),
+                given.effect(),
+                given.schema());
     }
 
     /** Returns the commands for namespaces and capacities. */

@@ -34,10 +34,10 @@ import org.slf4j.LoggerFactory;
  */
 public record TableRecovery(
         Connector connector,
-        ChangeLog changes,
         Supplier<ConfigState.Snapshot> served,
         ReloadGuard guard,
-        DatabaseStore log)
+        DatabaseStore log,
+        SafeguardStore safeguards)
         implements DatabaseRecovery {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final Duration FOLLOWED_WITHIN = Duration.ofSeconds(20);
@@ -51,11 +51,6 @@ public record TableRecovery(
     @Override
     public Optional<Fault> refusal() {
         return log.refusal();
-    }
-
-    @Override
-    public SafeguardStore safeguards() {
-        return log.safeguards();
     }
 
     @Override
@@ -93,9 +88,9 @@ public record TableRecovery(
             TableColumns columns = TableColumns.read(session);
             columns.requireComplete();
             OwnTables.create(session, columns);
-            changes.repair(session);
+            ChangeLog.repair(session);
             session.commit();
-            TableRewriter rewriter = new TableRewriter(session, changes);
+            TableRewriter rewriter = new TableRewriter(session);
             int count = rewrite.write(rewriter);
             rewriter.commit(guard.knownId());
             awaitFollowed();
@@ -120,9 +115,9 @@ public record TableRecovery(
             Phrase remedy)
             throws IOException {
         try (Session session = openWritable()) {
-            changes.rememberTakeOver(session);
+            ChangeLog.rememberTakeOver(session);
 
-            TableRewriter rewriter = new TableRewriter(session, changes);
+            TableRewriter rewriter = new TableRewriter(session);
             StateDifference difference = rewriter.compare(backup, true);
             boolean isEmpty =
                     difference.present().views().isEmpty()
@@ -166,7 +161,7 @@ public record TableRecovery(
         try (Session session = openWritable()) {
             // Mark the import from data folders as done. Otherwise a node that joins later would
             // import the backup's configurations into the database.
-            changes.rememberTakeOver(session);
+            ChangeLog.rememberTakeOver(session);
             return true;
         } catch (SQLException _) {
             // DatabaseWorker already reports why the database is unavailable.

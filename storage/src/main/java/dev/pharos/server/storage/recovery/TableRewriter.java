@@ -31,15 +31,13 @@ import java.util.function.LongFunction;
 final class TableRewriter {
 
     private final Session session;
-    private final ChangeLog changes;
     private final Tables tables;
     private final ChangeLog.Head head;
 
     /** Begins the transaction. */
-    TableRewriter(Session session, ChangeLog changes) throws SQLException {
+    TableRewriter(Session session) throws SQLException {
         this.session = session;
-        this.changes = changes;
-        this.head = changes.lock(session);
+        this.head = ChangeLog.lock(session);
         this.tables = Tables.open(session, TableColumns.read(session));
     }
 
@@ -80,7 +78,7 @@ final class TableRewriter {
                 && Tables.isEmpty(session, "config_info")
                 && Tables.isEmpty(session, "his_config_info")) {
             for (List<ConfigView> views : WriteBatch.parts(difference.wanted().views())) {
-                Tables.Transaction part = tables.begin(session, changes, Set.of());
+                Tables.Transaction part = tables.begin(session, Set.of());
                 for (ConfigView view : views) {
                     tables.insert(part, view);
                 }
@@ -102,7 +100,7 @@ final class TableRewriter {
                 keys.add(step.key());
             }
         }
-        Tables.Transaction part = tables.begin(session, changes, keys);
+        Tables.Transaction part = tables.begin(session, keys);
         for (ConfigCommand command : commands) {
             if (tables.write(part, command.at(head.nowMillis()), head.revision() + 1).outcome()
                     instanceof ConfigOutcome.Refused refused) {
@@ -122,7 +120,7 @@ final class TableRewriter {
     void commit(long knownId) throws SQLException {
         WriteBatch batch = new WriteBatch(session.dialect());
         DatabaseIdentity.read(session).succeed(batch, knownId);
-        changes.advance(batch, head.revision() + 1);
+        ChangeLog.advance(batch, head.revision() + 1);
         batch.commit(session);
     }
 }

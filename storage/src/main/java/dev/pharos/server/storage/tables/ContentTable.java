@@ -14,7 +14,7 @@ import java.util.List;
  * Reads and replaces the contents of {@code cipher-} configurations in any Nacos table that has a
  * {@code content} column.
  */
-public record ContentTable(String name, String id, String dataKey) {
+public record ContentTable(String name, String dataKey) {
     private static final List<String> OF_CURRENT =
             List.of(FormalTable.NAME, "config_info_beta", "config_info_tag", GrayTables.GRAY);
 
@@ -28,18 +28,15 @@ public record ContentTable(String name, String id, String dataKey) {
      * that this database does not have are left out.
      */
     public static List<ContentTable> ofCurrent(TableColumns columns) {
-        return OF_CURRENT.stream()
-                .filter(columns::has)
-                .map(name -> of(columns, name, "id"))
-                .toList();
+        return OF_CURRENT.stream().filter(columns::has).map(name -> of(columns, name)).toList();
     }
 
     public static ContentTable ofHistory(TableColumns columns) {
-        return of(columns, "his_config_info", "nid");
+        return of(columns, "his_config_info");
     }
 
-    private static ContentTable of(TableColumns columns, String name, String id) {
-        return new ContentTable(name, id, columns.dataKey(name));
+    private static ContentTable of(TableColumns columns, String name) {
+        return new ContentTable(name, columns.dataKey(name));
     }
 
     public void forEach(Session session, ContentConsumer consumer) throws SQLException {
@@ -54,11 +51,8 @@ public record ContentTable(String name, String id, String dataKey) {
         List<String> dataIds =
                 replacements.keys().stream().map(ConfigKey::dataId).distinct().toList();
         String update =
-                "UPDATE "
-                        + name
-                        + " SET content = ?, md5 = ?, gmt_modified = gmt_modified WHERE "
-                        + id
-                        + " = ?";
+                "UPDATE %s SET content = ?, md5 = ?, gmt_modified = gmt_modified WHERE %s = ?"
+                        .formatted(name, TableColumns.idColumn(name));
         String marks = String.join(", ", Collections.nCopies(dataIds.size(), "?"));
         select(
                 session,
@@ -74,6 +68,7 @@ public record ContentTable(String name, String id, String dataKey) {
     private void select(
             Session session, String condition, ContentConsumer consumer, Object... values)
             throws SQLException {
+        String id = TableColumns.idColumn(name);
         String columns = id + ", data_id, group_id, tenant_id, content, " + dataKey;
         session.each(
                 "SELECT " + columns + " FROM " + name + " WHERE " + condition,

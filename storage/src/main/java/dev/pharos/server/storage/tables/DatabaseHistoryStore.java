@@ -53,32 +53,28 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
     @Override
     public void save(HistoryChange change) {}
 
-    private interface Query<T> {
-        T run(HistoryTable table, Session session) throws SQLException;
-    }
-
     @Override
     public Optional<HistoryRow.Body> load(long number) {
-        return read((history, session) -> history.body(session, number));
+        return read(session -> table(session).body(session, number));
     }
 
     @Override
     public void forEach(long first, BiConsumer<Long, HistoryRow.Body> consumer) {
         read(
-                (history, session) -> {
-                    history.bodies(session, first, consumer);
+                session -> {
+                    table(session).bodies(session, first, consumer);
                     return first;
                 });
     }
 
-    private <T> T read(Query<T> query) {
+    private <T> T read(Session.Task<T> query) {
         try (Connection connection = connect()) {
             // Do not close this Session, because that would abort the pooled connection.
             Session session = new Session(connection, addresses.get(current), () -> {});
             // PostgreSQL needs a transaction to select the schema and to stream a result.
             // The pool rolls that transaction back.
             connection.setAutoCommit(session.dialect().keepsSettings());
-            return query.run(table(session), session);
+            return query.run(session);
         } catch (SQLException e) {
             throw new FaultException(
                     named.apply(

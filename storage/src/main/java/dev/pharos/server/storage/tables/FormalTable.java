@@ -36,7 +36,6 @@ public final class FormalTable {
     private static final String SELECT_LABELS = "SELECT id, tag_name FROM ";
     private static final String SERVED =
             " WHERE group_id <> '' AND NOT " + PublicTenant.MIRROR_OF_PUBLIC;
-    private static final String DEFAULT_TYPE = "text";
 
     /**
      * Ranks the rows of one configuration. The node serves the highest row.
@@ -207,8 +206,7 @@ public final class FormalTable {
                         row.key(),
                         row.number(1),
                         // The md5 is computed, because the stored md5 may be missing or wrong.
-                        ConfigContent.of(
-                                row.text(5), row.optional(6).orElse(DEFAULT_TYPE), row.text(7)),
+                        ConfigContent.of(row.text(5), row.text(6), row.text(7)),
                         new ConfigMetadata(
                                 row.optional(8),
                                 Optional.ofNullable(labels.get(row.number(1))),
@@ -277,13 +275,8 @@ public final class FormalTable {
      */
     public static void removeOrphanedTags(Session session) throws SQLException {
         session.update(
-                "DELETE FROM "
-                        + LABELS
-                        + " WHERE NOT EXISTS (SELECT 1 FROM "
-                        + NAME
-                        + " c WHERE c.id = "
-                        + LABELS
-                        + ".id)");
+                "DELETE FROM %1$s WHERE NOT EXISTS (SELECT 1 FROM %2$s c WHERE c.id = %1$s.id)"
+                        .formatted(LABELS, NAME));
     }
 
     private Row key(Configuration config, String tenant) {

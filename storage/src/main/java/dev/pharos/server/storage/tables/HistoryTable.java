@@ -119,12 +119,8 @@ public record HistoryTable(TableColumns columns) {
     }
 
     private String selectBody() {
-        return "SELECT "
-                + keyColumns()
-                + ", content, "
-                + columns.dataKey(NAME)
-                + " FROM "
-                + columns.readable(NAME);
+        return "SELECT %s, content, %s FROM %s"
+                .formatted(keyColumns(), columns.dataKey(NAME), columns.readable(NAME));
     }
 
     private static HistoryRow.Body body(ResultRow row) throws SQLException {

@@ -163,11 +163,10 @@ public final class Tables {
     }
 
     /** Begins a transaction, and locks the change log and the rows of these configurations. */
-    public Transaction begin(Session session, ChangeLog changes, Set<ConfigKey> keys)
-            throws SQLException {
+    public Transaction begin(Session session, Set<ConfigKey> keys) throws SQLException {
         Map<ConfigKey, List<FormalTable.Stored>> rows = new HashMap<>();
         ChangeLog.Head head =
-                changes.lock(session, keys.isEmpty() ? List.of() : formal.lock(keys, rows));
+                ChangeLog.lock(session, keys.isEmpty() ? List.of() : formal.lock(keys, rows));
         if (!areSequencesChecked) {
             Sequences.advance(session);
             areSequencesChecked = true;
