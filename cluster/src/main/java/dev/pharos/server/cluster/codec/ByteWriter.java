@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pharos.core.model.Phrase;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -86,9 +87,7 @@ public final class ByteWriter {
     }
 
     public byte[] toBytes() {
-        byte[] all = new byte[bytes.position()];
-        bytes.get(0, all);
-        return all;
+        return Arrays.copyOf(bytes.array(), bytes.position());
     }
 
     private ByteBuffer room(int size) {

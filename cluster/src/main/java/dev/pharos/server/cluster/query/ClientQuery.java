@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * A query about the clients of a node.
@@ -55,24 +56,13 @@ record ClientQuery<Q, A>(
     static final ClientQuery<String, Map<ConfigKey, String>> LISTENED =
             new ClientQuery<>(3, Format.TEXT, MD5S, ClientDirectory::listenedFrom);
 
-    /** Asks for the load of a node. The query has no parameter, so an empty text is sent. */
+    /** Asks for the load of a node. */
     static final ClientQuery<String, List<NodeLoad>> LOADS =
-            new ClientQuery<>(
-                    4,
-                    Format.TEXT,
-                    Format.list(ClientQuery::load),
-                    (clients, _) -> clients.loads());
+            withoutQuestion(4, ClientQuery::load, ClientDirectory::loads);
 
-    /**
-     * Asks for the resource usage of a node. The query has no parameter, so an empty text is sent.
-     * Release 0.1 does not support this query.
-     */
+    /** Asks for the resource usage of a node. Release 0.1 does not support this query. */
     static final ClientQuery<String, List<NodeResources>> RESOURCES =
-            new ClientQuery<>(
-                    5,
-                    Format.TEXT,
-                    Format.list(ClientQuery::resources),
-                    (clients, _) -> clients.resources());
+            withoutQuestion(5, ClientQuery::resources, ClientDirectory::resources);
 
     /** Asks for the IP addresses of clients. Only older builds of the console use this query. */
     static final ClientQuery<String, List<String>> ADDRESSES =
@@ -114,11 +104,7 @@ record ClientQuery<Q, A>(
                     ClientDirectory::listeningClients);
 
     static final ClientQuery<String, List<PushReport>> PUSHES =
-            new ClientQuery<>(
-                    12,
-                    Format.TEXT,
-                    Format.list(ClientQuery::pushes),
-                    (clients, _) -> clients.pushes());
+            withoutQuestion(12, ClientQuery::pushes, ClientDirectory::pushes);
 
     /** Asks a node to move clients to other nodes. Release 0.1 does not support this query. */
     static final ClientQuery<List<Relocation>, Integer> RELOCATE =
@@ -160,6 +146,13 @@ record ClientQuery<Q, A>(
             Format<A> answer,
             BiFunction<ClientDirectory, Q, CompletionStage<A>> run) {
         this(new PeerQuery<>(PeerNetwork.Topic.CLIENT_QUERY, number, question, answer), run);
+    }
+
+    /** Returns a query that has no parameter, so an empty text is sent. The answer is a list. */
+    private static <T> ClientQuery<String, List<T>> withoutQuestion(
+            int number, Format<T> item, Function<ClientDirectory, CompletionStage<List<T>>> run) {
+        return new ClientQuery<>(
+                number, Format.TEXT, Format.list(item), (clients, _) -> run.apply(clients));
     }
 
     PeerQuery.Handler<Q, A> answeredBy(ClientDirectory here) {

@@ -13,7 +13,6 @@ import dev.pharos.core.replication.RendezvousHash;
 import dev.pharos.core.replication.ReplicatedNamingState.AppliedCommand;
 import dev.pharos.core.replication.VersionVector;
 import dev.pharos.server.cluster.codec.ByteReader;
-import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.replication.ReplicationMessages.HeardNode;
 import dev.pharos.server.cluster.replication.ReplicationMessages.Kind;
 import dev.pharos.server.cluster.replication.ReplicationMessages.Report;
@@ -430,19 +429,8 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     private CompletionStage<byte[]> answer(NodeId from, byte[] message) {
-        try {
-            ByteReader in = new ByteReader(message);
-            Optional<Kind> kind = ReplicationMessages.kind(in);
-            return kind.isPresent()
-                    ? answer(from, kind.get(), in)
-                    : CompletableFuture.failedStage(in.broken("a message of an unknown kind"));
-        } catch (CodecException e) {
-            return CompletableFuture.failedStage(e);
-        }
-    }
-
-    private CompletionStage<byte[]> answer(NodeId from, Kind kind, ByteReader in) {
-        return switch (kind) {
+        ByteReader in = new ByteReader(message);
+        return switch (ReplicationMessages.kind(in)) {
             case WRITES -> {
                 state.raiseRefMillis(in.int64());
                 yield state.applyInOrder(ReplicationFields.WRITES.read(in))

@@ -124,14 +124,14 @@ final class ReplicationMessages {
 
     private ReplicationMessages() {}
 
-    static Optional<Kind> kind(ByteReader in) {
+    static Kind kind(ByteReader in) {
         int number = in.int8();
         for (Kind kind : Kind.values()) {
             if (kind.number == number) {
-                return Optional.of(kind);
+                return kind;
             }
         }
-        return Optional.empty();
+        throw in.broken("a message of an unknown kind");
     }
 
     static void register(ByteWriter out, Register register) {

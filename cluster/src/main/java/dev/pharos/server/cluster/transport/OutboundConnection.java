@@ -45,8 +45,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     void send(PeerNetwork.Topic topic, byte[] message) {
         if (channel.isWritable()) {
-            PeerFrame frame = new PeerFrame(PeerFrame.Kind.MESSAGE, topic.number(), 0, message);
-            var _ = channel.writeAndFlush(frame, channel.voidPromise());
+            send(new PeerFrame(PeerFrame.Kind.MESSAGE, topic.number(), 0, message));
         }
     }
 
@@ -58,8 +57,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         CompletableFuture<byte[]> reply = new CompletableFuture<>();
         try {
             long call = pending.begin(reply, timeout);
-            PeerFrame frame = new PeerFrame(PeerFrame.Kind.REQUEST, topic.number(), call, message);
-            var _ = channel.writeAndFlush(frame, channel.voidPromise());
+            send(new PeerFrame(PeerFrame.Kind.REQUEST, topic.number(), call, message));
         } catch (PeerNetwork.UnreachableException e) {
             return CompletableFuture.failedStage(e);
         }
@@ -68,12 +66,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     /** Closes the connection, and records the reason. Thread-safe. */
     void close(Phrase reason) {
-        channel.eventLoop()
-                .execute(
-                        () -> {
-                            problem = PeerProblem.failed(reason);
-                            var _ = channel.close();
-                        });
+        channel.eventLoop().execute(() -> end(PeerProblem.failed(reason)));
     }
 
     @Override

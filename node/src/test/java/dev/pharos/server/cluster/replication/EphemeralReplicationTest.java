@@ -272,9 +272,9 @@ final class EphemeralReplicationTest {
         @Override
         public CompletionStage<byte[]> request(
                 NodeId peer, Topic topic, byte[] message, Duration patience) {
-            Optional<ReplicationMessages.Kind> kind =
+            ReplicationMessages.Kind kind =
                     ReplicationMessages.kind(new ByteReader(ByteBuffer.wrap(message)));
-            if (kind.equals(Optional.of(ReplicationMessages.Kind.STATE_PIECE))) {
+            if (kind == ReplicationMessages.Kind.STATE_PIECE) {
                 return givesState
                         ? CompletableFuture.completedStage(
                                 ReplicationMessages.PIECE.encode(NOTHING))

@@ -4,6 +4,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown when the log cannot make a change or cannot be read. */
 public abstract sealed class LogException extends PhrasedException {
@@ -16,12 +17,8 @@ public abstract sealed class LogException extends PhrasedException {
                             + " folder away and start the node again. Otherwise restore the whole"
                             + " data folder from a backup");
 
-    private LogException(Phrase message, Throwable cause) {
+    private LogException(Phrase message, @Nullable Throwable cause) {
         super(message, cause);
-    }
-
-    private LogException(Phrase message) {
-        super(message);
     }
 
     /** The disk is full. Nothing was added to the log, and the call may be retried later. */
@@ -78,7 +75,8 @@ public abstract sealed class LogException extends PhrasedException {
                     new Phrase("{file} {problem}. {remedy}")
                             .with("file", file)
                             .with("problem", problem)
-                            .with("remedy", REMEDY));
+                            .with("remedy", REMEDY),
+                    null);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.raft.storage;
 
+import dev.pharos.server.cluster.codec.ChecksummedFile;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -60,10 +61,9 @@ public record RecordHeader(int length, long index, int place) {
 
     /** Returns whether the record at the buffer's position has a correct checksum. */
     boolean isWhole(ByteBuffer bytes) {
-        CRC32C checksum = new CRC32C();
         int covered = BYTES - CHECKSUM_BYTES + length;
-        checksum.update(bytes.slice(bytes.position() + CHECKSUM_BYTES, covered));
-        return bytes.getInt(bytes.position()) == (int) checksum.getValue();
+        ByteBuffer content = bytes.slice(bytes.position() + CHECKSUM_BYTES, covered);
+        return bytes.getInt(bytes.position()) == ChecksummedFile.checksum(content);
     }
 
     /** Returns the size of the record including its header, in bytes. */
