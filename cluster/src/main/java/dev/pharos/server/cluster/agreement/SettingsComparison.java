@@ -70,11 +70,10 @@ final class SettingsComparison {
         }
         differences.keySet().retainAll(runs);
         byNode.put(observation.ownAddress(), Map.of());
+        Set<String> differing = new HashSet<>();
+        byNode.values().forEach(values -> differing.addAll(values.keySet()));
         return own.stream()
-                .filter(
-                        one ->
-                                byNode.values().stream()
-                                        .anyMatch(its -> its.containsKey(one.name())))
+                .filter(setting -> differing.contains(setting.name()))
                 .map(setting -> finding(setting, byNode))
                 .toList();
     }

@@ -26,14 +26,6 @@ sealed interface ClusterFormation {
     /** A step in which the node neither founds nor joins a cluster. The finding says why. */
     sealed interface Blocked extends ClusterFormation {
         Finding finding();
-
-        default String cause() {
-            return finding().cause();
-        }
-
-        default String remedy() {
-            return finding().remedy();
-        }
     }
 
     /**
@@ -128,7 +120,7 @@ sealed interface ClusterFormation {
         List<SeedStatus> filled =
                 observation.seeds().stream()
                         .filter(seed -> !observation.isSelf(seed) && seed.cluster().isEmpty())
-                        .filter(seed -> seed.report().filter(one -> !one.empty()).isPresent())
+                        .filter(SeedStatus::hasData)
                         .toList();
         if (clusters.stream().map(SeedStatus::cluster).distinct().count() > 1) {
             Phrase memberships =
@@ -241,30 +233,18 @@ sealed interface ClusterFormation {
 
     private static ClusterFormation decideWithAllPresent(
             ClusterObservation observation, List<SeedStatus> counted) {
-        Optional<SeedStatus> filled =
-                counted.stream()
-                        .filter(seed -> seed.report().filter(one -> !one.empty()).isPresent())
-                        .findFirst();
+        Optional<SeedStatus> filled = counted.stream().filter(SeedStatus::hasData).findFirst();
         if (filled.isPresent()) {
             return Waiting.briefly(
                     new Phrase("the node at {node} has data, so it is founding the cluster")
                             .with("node", filled.get().seed()));
         }
         ClusterFindings findings = new ClusterFindings(observation);
-        Optional<Finding> incomplete =
-                observation
-                        .seedList()
-                        .incompleteReason()
-                        .map(
-                                why ->
-                                        FindingKind.LIST_INCOMPLETE
-                                                .at(ClusterFindings.CLUSTER)
-                                                .with("reason", why));
         Optional<Finding> mistake =
                 counted.stream()
                         .flatMap(seed -> findings.differentList(seed).stream())
                         .findFirst()
-                        .or(() -> incomplete)
+                        .or(findings::incompleteList)
                         .or(() -> findings.duplicate(counted));
         if (mistake.isPresent()) {
             return new Waiting(mistake.get());

@@ -7,6 +7,7 @@ import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.cluster.SeedNodes;
+import dev.pharos.server.spi.finding.Findings.Finding;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -105,22 +106,21 @@ final class ClusterFounder {
 
     private static void log(ClusterFormation now) {
         switch (now) {
-            case ClusterFormation.Waiting waiting ->
-                    LOG.info(
-                            "waiting to form a cluster: {}; {}", waiting.cause(), waiting.remedy());
+            case ClusterFormation.Waiting(Finding why, _) ->
+                    LOG.info("waiting to form a cluster: {}; {}", why.cause(), why.remedy());
             case ClusterFormation.AwaitStability awaitStability ->
-                    LOG.info("waiting to form a cluster: {}", awaitStability.cause());
+                    LOG.info("waiting to form a cluster: {}", awaitStability.finding().cause());
             case ClusterFormation.Found _ -> LOG.info("founding a cluster");
             case ClusterFormation.Join join -> LOG.info("joining cluster={}", join.cluster());
-            case ClusterFormation.Refuse no ->
+            case ClusterFormation.Refuse(Finding why) ->
                     LOG.warn(
                             "{}",
                             Phrase.inContext(
                                             "warning",
                                             "this node refuses to form or join a cluster: {cause};"
                                                     + " {remedy}")
-                                    .with("cause", no.cause())
-                                    .with("remedy", no.remedy()));
+                                    .with("cause", why.cause())
+                                    .with("remedy", why.remedy()));
         }
     }
 

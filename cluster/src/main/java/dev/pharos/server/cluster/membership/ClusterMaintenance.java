@@ -14,7 +14,6 @@ import dev.pharos.server.spi.cluster.ClusterView.Cluster;
 import dev.pharos.server.spi.cluster.ClusterView.Node;
 import dev.pharos.server.spi.cluster.ListPreview;
 import dev.pharos.server.spi.cluster.Maintenance;
-import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.RaftControl;
 import dev.pharos.server.spi.cluster.RaftRole;
@@ -73,7 +72,7 @@ public record ClusterMaintenance(
         if (target.equals(leader)) {
             return CompletableFuture.completedStage(leader.address());
         }
-        if (!isFitFollower(target)) {
+        if (!target.isFit(RaftRole.FOLLOWER)) {
             Phrase problem =
                     target.problem().isEmpty()
                             ? new Phrase("it is not a follower")
@@ -138,8 +137,9 @@ public record ClusterMaintenance(
     }
 
     private static Node successor(Cluster cluster) {
+        Node own = cluster.ownNode();
         return cluster.findSuccessor()
-                .or(() -> Optional.of(cluster.ownNode()).filter(ClusterMaintenance::isFitFollower))
+                .or(() -> Optional.of(own).filter(node -> node.isFit(RaftRole.FOLLOWER)))
                 .orElseThrow(
                         () ->
                                 FaultException.unavailable(
@@ -147,12 +147,6 @@ public record ClusterMaintenance(
                                                 "no healthy follower is available to become the"
                                                         + " leader"),
                                         new Phrase("check the nodes with pharos status")));
-    }
-
-    private static boolean isFitFollower(Node node) {
-        return node.liveness() == PeerLiveness.UP
-                && node.problem().isEmpty()
-                && node.status().filter(now -> now.role() == RaftRole.FOLLOWER).isPresent();
     }
 
     @Override

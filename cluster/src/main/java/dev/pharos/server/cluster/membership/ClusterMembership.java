@@ -486,16 +486,18 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         ClusterStateFile.Content content = stateFile.content();
         NodeReport own =
                 new NodeReport(
-                                content.cluster(),
-                                seedList.seeds(),
-                                seedList.source(),
-                                empty && content.stage() == Stage.NONE,
-                                founder.excluded(),
-                                status(),
-                                voters(),
-                                Optional.of(memory.own()))
-                        .withTrouble(trouble)
-                        .withDetails(observer.details());
+                        content.cluster(),
+                        seedList.seeds(),
+                        seedList.source(),
+                        empty && content.stage() == Stage.NONE,
+                        founder.excluded(),
+                        status(),
+                        voters(),
+                        Optional.of(memory.own()),
+                        FeatureLevel.CURRENT.number(),
+                        trouble,
+                        Optional.empty(),
+                        observer.details());
         return new ClusterObservation(
                 self, own, seedList, reports.statuses(seeds(), self::isSameRun));
     }

@@ -37,7 +37,6 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
     public Cluster now() {
         MembershipStatus current = membership.currentStatus();
         ClusterObservation observation = current.observation();
-        Optional<RaftStatus> status = observation.own().status();
         List<Node> nodes = new ArrayList<>();
         for (SeedStatus seed : observation.seeds()) {
             nodes.add(
@@ -50,7 +49,7 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
         }
         nodes.sort(Comparator.comparing(Node::address));
         Optional<Fault> refusal =
-                status.flatMap(RaftStatus::leader).isPresent()
+                observation.hasLeader()
                         ? Optional.empty()
                         : Optional.of(current.noLeader().fault());
         return new Cluster(

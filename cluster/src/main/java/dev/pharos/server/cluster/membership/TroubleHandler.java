@@ -204,8 +204,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
      */
     private boolean isReplaceable() {
         ClusterView.Cluster cluster = view.now();
-        RaftRole role =
-                cluster.ownNode().status().map(ClusterView.RaftStatus::role).orElse(RaftRole.NONE);
+        RaftRole role = cluster.ownNode().role();
         return (role != RaftRole.NONE || drain.isPresent()) && cluster.findAnswering().isPresent();
     }
 
@@ -265,7 +264,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
 
     private boolean canWriteLog(ClusterView.Node node) {
         Optional<NodeTrouble> trouble = node.id().flatMap(membership::troubleOf);
-        return node.status().filter(now -> now.role() == RaftRole.FOLLOWER).isPresent()
+        return node.role() == RaftRole.FOLLOWER
                 && trouble.filter(its -> its.kind() != NodeTrouble.Kind.LOG).isPresent();
     }
 

@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.report;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cluster.seed.SeedList;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerProblem;
 import dev.pharos.server.spi.NodeAddress;
@@ -177,11 +178,9 @@ public record ClusterFindings(ClusterObservation observation) {
             if (other != null) {
                 return Optional.of(
                         handshake.isSameRun(other.handshake().orElseThrow())
-                                ? FindingKind.NODE_LISTED_TWICE
-                                        .at(observation.seedList().source())
-                                        .with(
-                                                "entries",
-                                                Phrase.list(List.of(other.seed(), seed.seed())))
+                                ? SeedList.listedTwice(
+                                        observation.seedList().source(),
+                                        List.of(other.seed(), seed.seed()))
                                 : FindingKind.FOLDER_COPIED
                                         .at(seed.seed())
                                         .with("id", handshake.id())
@@ -208,6 +207,14 @@ public record ClusterFindings(ClusterObservation observation) {
         FindingKind kind = isNamed() ? FindingKind.NAME_LACKS_NODE : FindingKind.NODE_NOT_LISTED;
         return kind.at(observation.seedList().source())
                 .with("address", observation.self().address());
+    }
+
+    /** Returns a finding if the DNS name of the node list resolves to too few addresses. */
+    public Optional<Finding> incompleteList() {
+        return observation
+                .seedList()
+                .incompleteReason()
+                .map(reason -> FindingKind.LIST_INCOMPLETE.at(CLUSTER).with("reason", reason));
     }
 
     private boolean isNamed() {
@@ -260,20 +267,16 @@ public record ClusterFindings(ClusterObservation observation) {
         }
         NodeAddress own = observation.ownAddress();
         if (compared > 1 && minutesOff.size() == compared) {
-            return List.of(
-                    FindingKind.CLOCK_OFF
-                            .at(own)
-                            .with("others", Phrase.list(List.copyOf(minutesOff.keySet())))
-                            .with("minutes", Collections.min(minutesOff.values())));
+            Phrase others = Phrase.list(List.copyOf(minutesOff.keySet()));
+            return List.of(clockOff(own, others, Collections.min(minutesOff.values())));
         }
         return minutesOff.entrySet().stream()
-                .map(
-                        one ->
-                                FindingKind.CLOCK_OFF
-                                        .at(one.getKey())
-                                        .with("others", own)
-                                        .with("minutes", one.getValue()))
+                .map(one -> clockOff(one.getKey(), own, one.getValue()))
                 .toList();
+    }
+
+    private static Finding clockOff(NodeAddress node, Object others, long minutes) {
+        return FindingKind.CLOCK_OFF.at(node).with("others", others).with("minutes", minutes);
     }
 
     private static boolean needsSpecialRemedy(SeedStatus seed) {

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Everything that this node observes about the cluster at one moment.
@@ -125,17 +126,10 @@ public record ClusterObservation(
      * combines the exclusions of all nodes that have the same node list as this node.
      */
     public Optional<SeedNodes> excluded() {
-        Optional<SeedNodes> all = own.excluded();
-        for (SeedStatus seed : seeds) {
-            Optional<SeedNodes> theirs =
-                    seed.report()
-                            .filter(report -> report.seeds().equals(own.seeds()))
-                            .flatMap(NodeReport::excluded);
-            if (theirs.isPresent()) {
-                all = Optional.of(all.map(nodes -> nodes.union(theirs.get())).orElse(theirs.get()));
-            }
-        }
-        return all;
+        return Stream.concat(Stream.of(own), seeds.stream().flatMap(seed -> seed.report().stream()))
+                .filter(report -> report.seeds().equals(own.seeds()))
+                .flatMap(report -> report.excluded().stream())
+                .reduce(SeedNodes::union);
     }
 
     /** Returns whether this node is a voting member and has a leader. */

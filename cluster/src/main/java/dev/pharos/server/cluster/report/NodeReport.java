@@ -60,38 +60,6 @@ public record NodeReport(
         voters = List.copyOf(voters);
     }
 
-    /**
-     * Creates the report of a healthy node that runs this release. The optional {@link NodeDetails}
-     * are left empty.
-     */
-    public NodeReport(
-            Optional<String> cluster,
-            SeedNodes seeds,
-            String source,
-            boolean empty,
-            Optional<SeedNodes> excluded,
-            Optional<RaftStatus> status,
-            List<NodeId> voters,
-            Optional<StateMemoryLimits> memory) {
-        this(
-                cluster,
-                seeds,
-                source,
-                empty,
-                excluded,
-                status,
-                voters,
-                memory,
-                FeatureLevel.CURRENT.number(),
-                NodeTrouble.NONE,
-                Optional.empty(),
-                Optional.empty());
-    }
-
-    public NodeReport withTrouble(NodeTrouble now) {
-        return with(status, now, sentAtMillis, details);
-    }
-
     public NodeReport withDetails(Optional<NodeDetails> now) {
         return with(status, trouble, sentAtMillis, now);
     }
@@ -130,18 +98,7 @@ public record NodeReport(
 
     /** Returns this report without the times until the next election and the next heartbeat. */
     public NodeReport withoutTimers() {
-        return with(status.map(NodeReport::withoutTimes), trouble, sentAtMillis, details);
-    }
-
-    private static RaftStatus withoutTimes(RaftStatus now) {
-        return new RaftStatus(
-                now.role(),
-                now.term(),
-                now.votedFor(),
-                now.leader(),
-                now.applied(),
-                Duration.ZERO,
-                Duration.ZERO);
+        return with(status.map(RaftStatus::withoutTimers), trouble, sentAtMillis, details);
     }
 
     private NodeReport withoutCounters() {
@@ -179,18 +136,11 @@ public record NodeReport(
     }
 
     /**
-     * Decodes a report. Throws a {@code RuntimeException} if the message is invalid or its version
+     * Decodes a report, and reuses the parsed node list of the sender's last report if that list
+     * has not changed. Throws a {@code RuntimeException} if the message is invalid or its version
      * is unknown.
      */
-    public static NodeReport decode(byte[] message) {
-        return decode(message, Optional.empty());
-    }
-
-    /**
-     * Decodes a report, and reuses the parsed node list of the sender's last report if that list
-     * has not changed.
-     */
-    static NodeReport decode(byte[] message, Optional<SeedNodes> lastSeeds) {
+    public static NodeReport decode(byte[] message, Optional<SeedNodes> lastSeeds) {
         ByteReader in = new ByteReader(message);
         in.expectVersion("a report", VERSION);
         NodeReport report =
@@ -207,27 +157,22 @@ public record NodeReport(
                         in.hasMore() ? trouble(in) : NodeTrouble.NONE,
                         in.hasMore() ? in.optional(ByteReader::int64) : Optional.empty(),
                         in.hasMore() ? in.optional(DETAILS::read) : Optional.empty());
+        Phrase text = report.trouble().text();
+        Optional<NodeDetails> details = report.details();
         // These fields come last, because older releases do not send them.
         if (in.hasMore()) {
-            NodeTrouble english = report.trouble();
-            report =
-                    report.withTrouble(
-                            new NodeTrouble(
-                                    english.kind(),
-                                    new Phrase(english.text().english(), in.text())));
+            text = new Phrase(text.english(), in.text());
         }
         if (in.hasMore()) {
             Optional<List<Finding>> findings =
                     in.optional(_ -> in.each(FindingFields.FINDING::read));
-            report =
-                    report.withDetails(report.details().map(known -> known.withFindings(findings)));
+            details = details.map(known -> known.withFindings(findings));
         }
         if (in.hasMore()) {
-            report =
-                    report.withTrouble(
-                            new NodeTrouble(report.trouble().kind(), Phrase.decode(in.text())));
+            text = Phrase.decode(in.text());
         }
-        return report;
+        NodeTrouble trouble = new NodeTrouble(report.trouble().kind(), text);
+        return report.with(report.status(), trouble, report.sentAtMillis(), details);
     }
 
     /**

@@ -36,6 +36,11 @@ public record SeedStatus(
         return report.flatMap(NodeReport::details);
     }
 
+    /** Returns whether the node reports that it has data or belongs to a cluster. */
+    public boolean hasData() {
+        return report.filter(own -> !own.empty()).isPresent();
+    }
+
     /** Returns the findings that the node has shared, or empty if it has shared none lately. */
     public Optional<List<Finding>> findings() {
         return details().flatMap(NodeDetails::findings);

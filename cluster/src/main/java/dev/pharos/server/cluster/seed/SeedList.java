@@ -39,6 +39,16 @@ public record SeedList(
         public int expected() {
             return size > 0 ? size : Math.max(addresses, MIN_DNS_ADDRESSES);
         }
+
+        private String shortfall() {
+            String resolved = "the name " + name + " resolves to " + addresses + " addresses";
+            return size > 0
+                    ? resolved + " of " + size + " (key pharos.cluster.size)"
+                    : resolved
+                            + " (expected: "
+                            + MIN_DNS_ADDRESSES
+                            + " or more, because pharos.cluster.size is not set)";
+        }
     }
 
     /**
@@ -53,13 +63,12 @@ public record SeedList(
 
     /** Returns a warning about the first node that is listed more than once. */
     public Optional<Finding> repetition() {
-        return repeated.stream()
-                .findFirst()
-                .map(
-                        entries ->
-                                FindingKind.NODE_LISTED_TWICE
-                                        .at(source)
-                                        .with("entries", Phrase.list(entries)));
+        return repeated.stream().findFirst().map(entries -> listedTwice(source, entries));
+    }
+
+    /** Returns the finding that several entries of a node list lead to the same node. */
+    public static Finding listedTwice(Object source, List<?> entries) {
+        return FindingKind.NODE_LISTED_TWICE.at(source).with("entries", Phrase.list(entries));
     }
 
     /**
@@ -74,21 +83,6 @@ public record SeedList(
      * Returns why there are too few nodes to found a cluster, or empty if there are enough nodes.
      */
     public Optional<String> incompleteReason() {
-        if (dnsName.filter(one -> one.addresses < one.expected()).isEmpty()) {
-            return Optional.empty();
-        }
-        String resolved =
-                "the name "
-                        + dnsName.get().name
-                        + " resolves to "
-                        + dnsName.get().addresses
-                        + " addresses";
-        return Optional.of(
-                dnsName.get().size > 0
-                        ? resolved + " of " + dnsName.get().size + " (key pharos.cluster.size)"
-                        : resolved
-                                + " (expected: "
-                                + MIN_DNS_ADDRESSES
-                                + " or more, because pharos.cluster.size is not set)");
+        return dnsName.filter(one -> one.addresses < one.expected()).map(DnsName::shortfall);
     }
 }

@@ -136,10 +136,7 @@ public record SeedListReader(
         List<SeedNode> resolved = resolve(seed);
         for (SeedNode one : resolved) {
             if (seeds.find(one.address()).isPresent()) {
-                throw new FindingException(
-                        FindingKind.NODE_LISTED_TWICE
-                                .at(source)
-                                .with("entries", Phrase.list(List.of(one, seed))));
+                throw new FindingException(SeedList.listedTwice(source, List.of(one, seed)));
             }
         }
         return !resolved.isEmpty() && resolved.stream().allMatch(SeedNode::isLoopback);

@@ -2,9 +2,11 @@ package dev.pharos.server.cluster.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeReport;
+import dev.pharos.server.cluster.report.NodeTrouble;
 import dev.pharos.server.cluster.report.SeedStatus;
 import dev.pharos.server.cluster.seed.SeedList;
 import dev.pharos.server.cluster.transport.Handshake;
@@ -86,6 +88,10 @@ final class ClusterFormationTest {
                         Optional.empty(),
                         Optional.empty(),
                         List.of(),
+                        Optional.empty(),
+                        FeatureLevel.CURRENT.number(),
+                        NodeTrouble.NONE,
+                        Optional.empty(),
                         Optional.empty());
 
         assertThat(ClusterFormation.decide(clusterObservation("a", empty(), other("b", member))))
@@ -235,6 +241,10 @@ final class ClusterFormationTest {
                 Optional.empty(),
                 Optional.of(status),
                 voters,
+                Optional.empty(),
+                FeatureLevel.CURRENT.number(),
+                NodeTrouble.NONE,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -264,6 +274,10 @@ final class ClusterFormationTest {
                         Optional.empty(),
                         Optional.empty(),
                         Stream.of(voters).map(NodeId::new).toList(),
+                        Optional.empty(),
+                        FeatureLevel.CURRENT.number(),
+                        NodeTrouble.NONE,
+                        Optional.empty(),
                         Optional.empty());
         ClusterStateFile.Content content =
                 ClusterStateFile.Content.BLANK
@@ -298,6 +312,10 @@ final class ClusterFormationTest {
                 Optional.empty(),
                 Optional.of(status),
                 List.of(new NodeId("a")),
+                Optional.empty(),
+                FeatureLevel.CURRENT.number(),
+                NodeTrouble.NONE,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -371,6 +389,10 @@ final class ClusterFormationTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
+                Optional.empty(),
+                FeatureLevel.CURRENT.number(),
+                NodeTrouble.NONE,
+                Optional.empty(),
                 Optional.empty());
     }
 }

@@ -1,8 +1,10 @@
 package dev.pharos.server.cluster.membership;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeReport;
+import dev.pharos.server.cluster.report.NodeTrouble;
 import dev.pharos.server.cluster.report.SeedStatus;
 import dev.pharos.server.cluster.seed.SeedList;
 import dev.pharos.server.cluster.transport.Handshake;
@@ -90,6 +92,10 @@ public final class DnsFormationSimulation {
                     Optional.empty(),
                     Optional.empty(),
                     List.of(),
+                    Optional.empty(),
+                    FeatureLevel.CURRENT.number(),
+                    NodeTrouble.NONE,
+                    Optional.empty(),
                     Optional.empty());
         }
     }

@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.HealthCheckState;
@@ -13,6 +14,7 @@ import dev.pharos.server.cluster.codec.CodecParsers;
 import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.membership.ClusterStateFile;
 import dev.pharos.server.cluster.report.NodeReport;
+import dev.pharos.server.cluster.report.NodeTrouble;
 import dev.pharos.server.fixtures.Parser;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeAddress;
@@ -44,7 +46,7 @@ public final class ClusterParsers {
     private ClusterParsers() {}
 
     public static List<Parser> all(Path folder) throws IOException {
-        SeedNodes seeds = SeedNodes.of(ADDRESS);
+        SeedNodes seeds = SeedNodes.parse(ADDRESS.toString(), "a test", 0);
         RaftStatus status =
                 new RaftStatus(
                         RaftRole.LEADER,
@@ -63,7 +65,11 @@ public final class ClusterParsers {
                         Optional.of(seeds),
                         Optional.of(status),
                         List.of(NODE),
-                        Optional.of(new StateMemoryLimits(1, 2, 3)));
+                        Optional.of(new StateMemoryLimits(1, 2, 3)),
+                        FeatureLevel.CURRENT.number(),
+                        NodeTrouble.NONE,
+                        Optional.empty(),
+                        Optional.empty());
         Path file = folder.resolve("cluster");
         ClusterStateFile.open(file)
                 .write(
@@ -72,7 +78,10 @@ public final class ClusterParsers {
                                 Optional.of("c"),
                                 new TreeMap<>(Map.of(NODE, ADDRESS))));
         return List.of(
-                Parser.of("node-report", NodeReport::decode, List.of(report.encode()))
+                Parser.of(
+                                "node-report",
+                                bytes -> NodeReport.decode(bytes, Optional.empty()),
+                                List.of(report.encode()))
                         .refusingWith(CodecException.class)
                         .refusingWith(FaultException.class),
                 queries(),

@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
@@ -94,7 +95,7 @@ final class NodeReportsTest {
             other.handle(
                     PeerNetwork.Topic.MEMBERSHIP,
                     (_, message) -> {
-                        hasMemory.add(NodeReport.decode(message).memory().isPresent());
+                        hasMemory.add(decode(message).memory().isPresent());
                         return CompletableFuture.completedStage(new byte[0]);
                     });
             connections.setTargets(
@@ -153,16 +154,16 @@ final class NodeReportsTest {
         byte[] withoutLevel = Arrays.copyOf(withoutTrouble, withoutTrouble.length - Integer.BYTES);
         byte[] first = Arrays.copyOf(withoutLevel, withoutLevel.length - 3 * Long.BYTES - 1);
 
-        assertThat(NodeReport.decode(now)).isEqualTo(report(Optional.of(memory)));
-        assertThat(NodeReport.decode(withoutFindings)).isEqualTo(report(Optional.of(memory)));
-        assertThat(NodeReport.decode(withoutChinese)).isEqualTo(report(Optional.of(memory)));
-        assertThat(NodeReport.decode(withoutDetails)).isEqualTo(report(Optional.of(memory)));
-        assertThat(NodeReport.decode(withoutTime).sentAtMillis()).isEmpty();
-        assertThat(NodeReport.decode(withoutTrouble)).isEqualTo(report(Optional.of(memory)));
-        assertThat(NodeReport.decode(withoutLevel).memory()).contains(memory);
-        assertThat(NodeReport.decode(withoutLevel).level()).isEqualTo(1);
-        assertThat(NodeReport.decode(first).memory()).isEmpty();
-        assertThat(NodeReport.decode(first).level()).isEqualTo(1);
+        assertThat(decode(now)).isEqualTo(report(Optional.of(memory)));
+        assertThat(decode(withoutFindings)).isEqualTo(report(Optional.of(memory)));
+        assertThat(decode(withoutChinese)).isEqualTo(report(Optional.of(memory)));
+        assertThat(decode(withoutDetails)).isEqualTo(report(Optional.of(memory)));
+        assertThat(decode(withoutTime).sentAtMillis()).isEmpty();
+        assertThat(decode(withoutTrouble)).isEqualTo(report(Optional.of(memory)));
+        assertThat(decode(withoutLevel).memory()).contains(memory);
+        assertThat(decode(withoutLevel).level()).isEqualTo(1);
+        assertThat(decode(first).memory()).isEmpty();
+        assertThat(decode(first).level()).isEqualTo(1);
     }
 
     @Test
@@ -206,12 +207,20 @@ final class NodeReportsTest {
     private static NodeReport report(Optional<StateMemoryLimits> memory) {
         return new NodeReport(
                 Optional.empty(),
-                SeedNodes.of(new NodeAddress("127.0.0.1", 1)),
+                SeedNodes.parse("127.0.0.1:1", "a test", 0),
                 "a test",
                 true,
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                memory);
+                memory,
+                FeatureLevel.CURRENT.number(),
+                NodeTrouble.NONE,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private static NodeReport decode(byte[] message) {
+        return NodeReport.decode(message, Optional.empty());
     }
 }

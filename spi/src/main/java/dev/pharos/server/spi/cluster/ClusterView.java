@@ -52,8 +52,7 @@ public interface ClusterView {
          * cluster-wide tasks.
          */
         public boolean isLeading() {
-            return standalone
-                    || ownNode().status().filter(now -> now.role() == RaftRole.LEADER).isPresent();
+            return standalone || ownNode().role() == RaftRole.LEADER;
         }
 
         /**
@@ -73,13 +72,7 @@ public interface ClusterView {
 
         private Stream<Node> fitOthers(RaftRole role) {
             return nodes.stream()
-                    .filter(node -> node.liveness() == PeerLiveness.UP && node.problem().isEmpty())
-                    .filter(node -> !node.id().equals(Optional.of(self)))
-                    .filter(
-                            node ->
-                                    node.status()
-                                            .filter(status -> status.role() == role)
-                                            .isPresent());
+                    .filter(node -> node.isFit(role) && !node.id().equals(Optional.of(self)));
         }
 
         /**
@@ -144,6 +137,16 @@ public interface ClusterView {
             return new Node(
                     address, id, grpcPort, peerPort, liveness, since, problem, Optional.of(now));
         }
+
+        /** Returns the node's role, or {@link RaftRole#NONE} if the node has no status. */
+        public RaftRole role() {
+            return status.map(RaftStatus::role).orElse(RaftRole.NONE);
+        }
+
+        /** Returns whether the node is up, has no problem, and has the given role. */
+        public boolean isFit(RaftRole wanted) {
+            return liveness == PeerLiveness.UP && problem.isEmpty() && role() == wanted;
+        }
     }
 
     /**
@@ -168,14 +171,17 @@ public interface ClusterView {
          * role recently.
          */
         public RaftStatus withUnknownRole() {
+            return withoutTimers(RaftRole.UNKNOWN);
+        }
+
+        /** Returns this status with both timers set to zero. */
+        public RaftStatus withoutTimers() {
+            return withoutTimers(role);
+        }
+
+        private RaftStatus withoutTimers(RaftRole newRole) {
             return new RaftStatus(
-                    RaftRole.UNKNOWN,
-                    term,
-                    votedFor,
-                    leader,
-                    applied,
-                    Duration.ZERO,
-                    Duration.ZERO);
+                    newRole, term, votedFor, leader, applied, Duration.ZERO, Duration.ZERO);
         }
     }
 

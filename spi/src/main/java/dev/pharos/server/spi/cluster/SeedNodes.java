@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -78,11 +77,6 @@ public record SeedNodes(List<SeedNode> seeds) {
             }
         }
         return byAddress.values().stream().filter(entries -> entries.size() > 1).toList();
-    }
-
-    /** Returns a list of one node. */
-    public static SeedNodes of(NodeAddress address) {
-        return new SeedNodes(List.of(new SeedNode(address, OptionalInt.empty())));
     }
 
     private static List<String> words(String line) {
