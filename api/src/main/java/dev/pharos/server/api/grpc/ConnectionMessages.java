@@ -5,7 +5,8 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.pharos.core.memory.MemorySize;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.client.ClientConnection.Setup;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,30 +41,6 @@ final class ConnectionMessages {
             constant("ClientDetectionRequest", "{\"module\":\"internal\"}");
 
     private static final JsonFactory JSON = new JsonFactory();
-
-    /** The information that a client sends about itself when it sets up its connection. */
-    record Setup(
-            String clientIp,
-            String clientVersion,
-            String namespace,
-            Map<String, String> labels,
-            Optional<Map<String, Boolean>> abilities) {
-
-        static final Setup NONE = new Setup("", "", "", Map.of(), Optional.empty());
-
-        /** Returns the memory that this information takes. */
-        long bytes() {
-            long bytes =
-                    MemorySize.of(labels)
-                            + MemorySize.of(clientIp)
-                            + MemorySize.of(clientVersion)
-                            + MemorySize.of(namespace);
-            for (String ability : abilities.orElse(Map.of()).keySet()) {
-                bytes += MemorySize.of(ability);
-            }
-            return bytes;
-        }
-    }
 
     /**
      * A client's acknowledgement of a push. It has the id of the push, and says whether the client
@@ -122,13 +99,13 @@ final class ConnectionMessages {
                 .withErrorCode(errorCode);
     }
 
-    static Payload reset(String serverIp, int serverPort) {
+    static Payload reset(Optional<NodeAddress> target) {
         return object(
                 "ConnectResetRequest",
                 out -> {
-                    if (!serverIp.isEmpty()) {
-                        out.writeStringField("serverIp", serverIp);
-                        out.writeStringField("serverPort", Integer.toString(serverPort));
+                    if (target.isPresent()) {
+                        out.writeStringField("serverIp", target.get().host());
+                        out.writeStringField("serverPort", Integer.toString(target.get().port()));
                     }
                     out.writeStringField("module", "internal");
                 });

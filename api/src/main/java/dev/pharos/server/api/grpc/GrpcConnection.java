@@ -1,7 +1,7 @@
 package dev.pharos.server.api.grpc;
 
-import dev.pharos.server.api.grpc.ConnectionMessages.Setup;
 import dev.pharos.server.spi.BufferBudget;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.client.ClientConnection;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -99,28 +98,8 @@ public final class GrpcConnection implements ClientConnection {
     }
 
     @Override
-    public String clientIp() {
-        return setup.clientIp();
-    }
-
-    @Override
-    public String clientVersion() {
-        return setup.clientVersion();
-    }
-
-    @Override
-    public String namespace() {
-        return setup.namespace();
-    }
-
-    @Override
-    public Map<String, String> labels() {
-        return setup.labels();
-    }
-
-    @Override
-    public Optional<Map<String, Boolean>> abilities() {
-        return setup.abilities();
+    public Setup setup() {
+        return setup;
     }
 
     /**
@@ -152,9 +131,9 @@ public final class GrpcConnection implements ClientConnection {
     }
 
     @Override
-    public void reset(String serverIp, int serverPort) {
+    public void reset(Optional<NodeAddress> target) {
         moveDeadlineNanos = System.nanoTime() + MOVE_MAX.toNanos();
-        offer(new Notice(ConnectionMessages.reset(serverIp, serverPort)));
+        offer(new Notice(ConnectionMessages.reset(target)));
     }
 
     /** Returns whether the client was asked to reconnect within the last {@link #MOVE_MAX}. */

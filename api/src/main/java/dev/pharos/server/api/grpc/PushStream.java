@@ -1,7 +1,7 @@
 package dev.pharos.server.api.grpc;
 
 import com.fasterxml.jackson.core.JacksonException;
-import dev.pharos.server.api.grpc.ConnectionMessages.Setup;
+import dev.pharos.server.spi.client.ClientConnection.Setup;
 import io.grpc.Status;
 import java.io.IOException;
 import java.util.concurrent.Future;

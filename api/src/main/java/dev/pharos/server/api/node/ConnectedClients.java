@@ -70,7 +70,7 @@ public record ConnectedClients(
                 int sent = 0;
                 for (Relocation relocation : relocations) {
                     for (int i = 0; i < relocation.clients() && sdks.hasNext(); i++) {
-                        sdks.next().reset(relocation.to().host(), relocation.to().port());
+                        sdks.next().reset(Optional.of(relocation.to()));
                         sent++;
                     }
                 }
@@ -88,21 +88,21 @@ public record ConnectedClients(
         json.flag("traced", false)
                 .object(
                         "abilityTable",
-                        table -> client.abilities().orElse(Map.of()).forEach(table::flag))
+                        table -> client.setup().abilities().orElse(Map.of()).forEach(table::flag))
                 .object("metaInfo", info -> writeMetaInfo(info, client));
     }
 
     private static void writeMetaInfo(JsonWriter json, ClientConnection client) {
 
         json.text("connectType", "GRPC")
-                .text("clientIp", client.clientIp())
+                .text("clientIp", client.setup().clientIp())
                 .text("remoteIp", client.remote().getAddress().getHostAddress())
                 .number("remotePort", client.remote().getPort())
-                .text("version", client.clientVersion())
+                .text("version", client.setup().clientVersion())
                 .text("connectionId", client.id())
-                .text("appName", client.labels().getOrDefault("AppName", ""))
-                .text("namespaceId", client.namespace())
-                .texts("labels", client.labels())
+                .text("appName", client.setup().labels().getOrDefault("AppName", ""))
+                .text("namespaceId", client.setup().namespace())
+                .texts("labels", client.setup().labels())
                 .flag("sdkSource", isSdk(client));
     }
 
@@ -154,13 +154,7 @@ public record ConnectedClients(
     public void keep(int count, Optional<NodeAddress> target) {
         List<ClientConnection> all = clients.get();
         long sdks = all.stream().filter(ConnectedClients::isSdk).count();
-        sdks(all).limit(Math.max(0, sdks - count)).forEach(client -> move(client, target));
-    }
-
-    /** Asks a client to reconnect. Without a target, the client chooses another node itself. */
-    private static void move(ClientConnection client, Optional<NodeAddress> target) {
-        client.reset(
-                target.map(NodeAddress::host).orElse(""), target.map(NodeAddress::port).orElse(0));
+        sdks(all).limit(Math.max(0, sdks - count)).forEach(client -> client.reset(target));
     }
 
     /** Returns the SDK clients, oldest connection first. */
@@ -215,7 +209,7 @@ public record ConnectedClients(
     public void reset(String id, Optional<NodeAddress> target) {
         clients.get().stream()
                 .filter(client -> client.id().equals(id))
-                .forEach(client -> move(client, target));
+                .forEach(client -> client.reset(target));
     }
 
     /** Parses a node address. Fails with {@code Invalid} unless it has the form {@code ip:port}. */
@@ -245,6 +239,6 @@ public record ConnectedClients(
      * without that label counts as an SDK.
      */
     private static boolean isSdk(ClientConnection client) {
-        return client.labels().getOrDefault("source", SDK).equals(SDK);
+        return client.setup().labels().getOrDefault("source", SDK).equals(SDK);
     }
 }

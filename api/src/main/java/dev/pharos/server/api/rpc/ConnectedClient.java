@@ -113,7 +113,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      * returns the remote address of the connection. Gray releases are matched against the result.
      */
     String ip() {
-        String reported = connection.clientIp();
+        String reported = connection.setup().clientIp();
         ParsedIp last = parsedIp;
         if (last == null || !last.reported.equals(reported)) {
             String remote = connection.remote().getAddress().getHostAddress();
@@ -128,12 +128,12 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      * against it. Nacos 2.5.1 reads the same label.
      */
     Optional<String> tag() {
-        return Optional.ofNullable(connection.labels().get("app_Vipserver-Tag"));
+        return Optional.ofNullable(connection.setup().labels().get("app_Vipserver-Tag"));
     }
 
     @Override
     public String origin() {
-        Map<String, String> labels = connection.labels();
+        Map<String, String> labels = connection.setup().labels();
         return ip() + ' ' + labels.get("module") + ' ' + labels.get("taskId");
     }
 
@@ -152,13 +152,12 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
     @Override
     public void reset(Optional<NodeAddress> target) {
-        connection.reset(
-                target.map(NodeAddress::host).orElse(""), target.map(NodeAddress::port).orElse(0));
+        connection.reset(target);
     }
 
     /** Returns the caller of a request that has not been authenticated yet. */
     Caller caller() {
-        return new Caller(ip(), connection.clientVersion(), app(), "");
+        return new Caller(ip(), connection.setup().clientVersion(), app(), "");
     }
 
     BufferBudget.Holding holding() {
@@ -307,7 +306,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
                 connection.id(),
                 ip(),
                 connection.remote().getPort(),
-                connection.clientVersion(),
+                connection.setup().clientVersion(),
                 app());
     }
 
@@ -318,7 +317,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     private String app() {
-        return connection.labels().getOrDefault("AppName", "unknown");
+        return connection.setup().labels().getOrDefault("AppName", "unknown");
     }
 
     /**

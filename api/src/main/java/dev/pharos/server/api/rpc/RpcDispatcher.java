@@ -245,9 +245,9 @@ public final class RpcDispatcher implements PayloadHandler {
         ConnectedClient client = new ConnectedClient(connection, services, listEncoder);
         clients.put(connection, client);
         redirects.connected(client);
-        if (NAMING.equals(connection.labels().getOrDefault("module", NAMING))) {
+        if (NAMING.equals(connection.setup().labels().getOrDefault("module", NAMING))) {
             services.instances().connect(client.id());
-        } else if (LOCK.equals(connection.labels().get("module"))) {
+        } else if (LOCK.equals(connection.setup().labels().get("module"))) {
             locks.connect(client);
         }
     }

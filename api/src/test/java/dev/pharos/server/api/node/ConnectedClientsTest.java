@@ -79,33 +79,13 @@ final class ConnectedClientsTest {
             }
 
             @Override
-            public String clientIp() {
-                return "127.0.0.1";
+            public Setup setup() {
+                return Setup.NONE;
             }
 
             @Override
-            public String clientVersion() {
-                return "";
-            }
-
-            @Override
-            public String namespace() {
-                return "";
-            }
-
-            @Override
-            public Map<String, String> labels() {
-                return Map.of();
-            }
-
-            @Override
-            public Optional<Map<String, Boolean>> abilities() {
-                return Optional.empty();
-            }
-
-            @Override
-            public void reset(String host, int port) {
-                assertThat(sent.put(id, new NodeAddress(host, port))).isNull();
+            public void reset(Optional<NodeAddress> target) {
+                assertThat(sent.put(id, target.orElseThrow())).isNull();
             }
         };
     }

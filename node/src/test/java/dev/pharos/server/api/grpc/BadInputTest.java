@@ -160,9 +160,9 @@ final class BadInputTest {
                 .setUp(
                         "{\"clientVersion\":null,\"tenant\":7,\"labels\":{\"a\":null,\"b\":1},"
                                 + "\"abilityTable\":null,\"unknown\":[[{\"a\":null}]]}");
-        assertThat(handler.only().namespace()).isEqualTo("7");
-        assertThat(handler.only().labels()).containsOnlyKeys("b");
-        assertThat(handler.only().abilities()).isEmpty();
+        assertThat(handler.only().setup().namespace()).isEqualTo("7");
+        assertThat(handler.only().setup().labels()).containsOnlyKeys("b");
+        assertThat(handler.only().setup().abilities()).isEmpty();
     }
 
     @Test

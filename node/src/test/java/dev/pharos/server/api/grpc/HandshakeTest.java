@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
+import dev.pharos.server.spi.NodeAddress;
 import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,8 +57,9 @@ final class HandshakeTest {
                                 + "\"lock\":true,\"agent\":true,\"agentCardV1\":true,"
                                 + "\"radV1\":false,\"radWatchV1\":false},"
                                 + "\"module\":\"internal\"}");
-        assertThat(handler.only().abilities()).contains(Map.of("fuzzyWatch", true, "lock", false));
-        assertThat(handler.only().namespace()).isEmpty();
+        assertThat(handler.only().setup().abilities())
+                .contains(Map.of("fuzzyWatch", true, "lock", false));
+        assertThat(handler.only().setup().namespace()).isEmpty();
     }
 
     @Test
@@ -71,10 +74,11 @@ final class HandshakeTest {
         RecordedPush push = new RecordedPush("k", "{}");
         assertThat(handler.only().offer(push)).isTrue();
         assertThat(probe.next().type()).isEqualTo("NotifySubscriberRequest");
-        assertThat(handler.only().abilities()).isEmpty();
-        assertThat(handler.only().clientVersion()).isEqualTo("Nacos-Go-Client:v2.2.0");
-        assertThat(handler.only().namespace()).isEqualTo("dev");
-        assertThat(handler.only().labels()).isEqualTo(Map.of("source", "sdk", "module", "naming"));
+        assertThat(handler.only().setup().abilities()).isEmpty();
+        assertThat(handler.only().setup().clientVersion()).isEqualTo("Nacos-Go-Client:v2.2.0");
+        assertThat(handler.only().setup().namespace()).isEqualTo("dev");
+        assertThat(handler.only().setup().labels())
+                .isEqualTo(Map.of("source", "sdk", "module", "naming"));
     }
 
     @Test
@@ -84,7 +88,7 @@ final class HandshakeTest {
         probe.sendBytes(
                 RpcProbe.bytes(new Payload("ConnectionSetupRequest", Map.of(), "10.9.8.7", json)));
         await().until(() -> !handler.connected.isEmpty());
-        assertThat(handler.only().clientIp()).isEqualTo("10.9.8.7");
+        assertThat(handler.only().setup().clientIp()).isEqualTo("10.9.8.7");
         assertThat(handler.only().remote().getAddress().isLoopbackAddress()).isTrue();
     }
 
@@ -126,7 +130,7 @@ final class HandshakeTest {
         assertThat(RpcProbe.await(push.outcome)).isEqualTo("acknowledged");
         assertThat(handler.connected).hasSize(1);
         assertThat(handler.disconnected).isEmpty();
-        assertThat(handler.only().clientVersion()).isEqualTo("Nacos-Java-Client:v2.5.1");
+        assertThat(handler.only().setup().clientVersion()).isEqualTo("Nacos-Java-Client:v2.5.1");
     }
 
     @Test
@@ -166,7 +170,7 @@ final class HandshakeTest {
     @Test
     void sendsAResetWithAnotherServer() {
         RpcProbe probe = engine.probe().setUp(PLAIN);
-        handler.only().reset("10.0.0.2", 8848);
+        handler.only().reset(Optional.of(new NodeAddress("10.0.0.2", 8848)));
         Payload reset = probe.next();
         assertThat(reset.type()).isEqualTo("ConnectResetRequest");
         assertThat(RpcProbe.json(reset))

@@ -1,5 +1,7 @@
 package dev.pharos.server.spi.client;
 
+import dev.pharos.core.memory.MemorySize;
+import dev.pharos.server.spi.NodeAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +11,41 @@ import java.util.Optional;
  * block.
  */
 public interface ClientConnection {
+    /**
+     * The information that a client sends about itself when it sets up its connection.
+     *
+     * @param clientIp the IP address against which gray releases are matched
+     * @param clientVersion a text such as {@code Nacos-Java-Client:v2.5.1}, or empty if the client
+     *     sent no version
+     * @param namespace only informational, because each request names its own namespace
+     * @param labels labels such as {@code source}, {@code module}, {@code AppName} and {@code
+     *     app_*}
+     * @param abilities empty for clients that send no abilities, such as versions 2.0 to 2.2 and
+     *     the Go, C# and Rust SDKs
+     */
+    record Setup(
+            String clientIp,
+            String clientVersion,
+            String namespace,
+            Map<String, String> labels,
+            Optional<Map<String, Boolean>> abilities) {
+
+        public static final Setup NONE = new Setup("", "", "", Map.of(), Optional.empty());
+
+        /** Returns the memory that this information takes. */
+        public long bytes() {
+            long bytes =
+                    MemorySize.of(labels)
+                            + MemorySize.of(clientIp)
+                            + MemorySize.of(clientVersion)
+                            + MemorySize.of(namespace);
+            for (String ability : abilities.orElse(Map.of()).keySet()) {
+                bytes += MemorySize.of(ability);
+            }
+            return bytes;
+        }
+    }
+
     /**
      * Returns the id {@code <epochMillis>_<ip>_<port>}. It is unique among the open connections,
      * and clients do not parse it.
@@ -21,38 +58,14 @@ public interface ClientConnection {
      */
     InetSocketAddress remote();
 
-    /**
-     * Returns the IP address that the client reported when it set up the connection. Gray releases
-     * are matched against this address.
-     */
-    String clientIp();
-
-    /**
-     * Returns the client's version, such as {@code Nacos-Java-Client:v2.5.1}. It is empty if the
-     * client sent no version.
-     */
-    String clientVersion();
-
-    /**
-     * Returns the namespace that the client reported when it set up the connection. It is only
-     * informational, because each request names its own namespace.
-     */
-    String namespace();
-
-    /** Returns labels such as {@code source}, {@code module}, {@code AppName} and {@code app_*}. */
-    Map<String, String> labels();
-
-    /**
-     * Returns the abilities of the client. The result is empty for clients that send no abilities,
-     * such as versions 2.0 to 2.2 and the Go, C# and Rust SDKs.
-     */
-    Optional<Map<String, Boolean>> abilities();
+    /** Returns what the client reported when it last set up the connection. */
+    Setup setup();
 
     /**
      * Asks the client to reconnect to another server. The client then closes this connection.
      *
-     * @param serverIp the address of the other server. If it is empty or not in the client's server
+     * @param target the address of the other server. If it is empty or not in the client's server
      *     list, the client chooses a server itself.
      */
-    void reset(String serverIp, int serverPort);
+    void reset(Optional<NodeAddress> target);
 }
