@@ -4,7 +4,6 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.client.ClientDirectory;
-import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.server.spi.client.Subscriber;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,31 +16,19 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Clients that are connected to this node, as shown to operators. */
-public final class LocalClients implements ClientDirectory {
-    private final PushDispatcher dispatcher;
-    private final Connections connections;
-    private final Supplier<List<NodeResources>> resources;
-    private final Supplier<List<PushSample>> pushes;
-
-    /**
-     * Creates the client directory of a node.
-     *
-     * @param resources a supplier of this node's resource usage, which returns an empty list if
-     *     usage is not measured
-     * @param pushes a supplier of the push statistics of the last few minutes
-     */
-    public LocalClients(
-            PushDispatcher dispatcher,
-            Connections connections,
-            Supplier<List<NodeResources>> resources,
-            Supplier<List<PushSample>> pushes) {
-        this.dispatcher = dispatcher;
-        this.connections = connections;
-        this.resources = resources;
-        this.pushes = pushes;
-    }
-
+/**
+ * Clients that are connected to this node, as shown to operators.
+ *
+ * @param usage a supplier of this node's resource usage, which returns an empty list if usage is
+ *     not measured
+ * @param samples a supplier of the push statistics of the last few minutes
+ */
+public record LocalClients(
+        PushDispatcher dispatcher,
+        Connections connections,
+        Supplier<List<NodeResources>> usage,
+        Supplier<List<PushSample>> samples)
+        implements ClientDirectory {
     @Override
     public ClientDirectory local() {
         return this;
@@ -51,21 +38,18 @@ public final class LocalClients implements ClientDirectory {
     public CompletionStage<List<SubscribedClient>> subscribers(ServiceName service) {
         return mapEach(
                 dispatcher.subscriptions(service),
-                one -> new SubscribedClient(one.subscriber(), one.clusters()));
+                one -> new SubscribedClient(one.channel().subscriber(), one.clusters()));
     }
 
     @Override
     public CompletionStage<Map<String, String>> listeners(ConfigKey key) {
-        return dispatcher
-                .watchers(key)
-                .thenApply(
-                        channels -> {
-                            Map<String, String> found = new TreeMap<>();
-                            for (PushChannel channel : channels) {
-                                found.put(channel.subscriber().ip(), channel.md5(key));
-                            }
-                            return found;
-                        });
+        return listeningClients(key).thenApply(LocalClients::md5ByIp);
+    }
+
+    private static Map<String, String> md5ByIp(List<ListeningClient> clients) {
+        Map<String, String> found = new TreeMap<>();
+        clients.forEach(one -> found.put(one.client().ip(), one.md5()));
+        return found;
     }
 
     @Override
@@ -134,12 +118,12 @@ public final class LocalClients implements ClientDirectory {
     @Override
     public CompletionStage<List<PushReport>> pushes() {
         List<Subscriber> slow = List.copyOf(dispatcher.slowSubscribers());
-        return CompletableFuture.completedStage(List.of(new PushReport(pushes.get(), slow)));
+        return CompletableFuture.completedStage(List.of(new PushReport(samples.get(), slow)));
     }
 
     @Override
     public CompletionStage<List<NodeResources>> resources() {
-        return CompletableFuture.completedStage(resources.get());
+        return CompletableFuture.completedStage(usage.get());
     }
 
     private static <A, B> CompletionStage<List<B>> mapEach(

@@ -89,10 +89,8 @@ public final class PatternSubscriptions<N> {
     public synchronized void add(Subscription<N> subscription, int patternsMax) {
         Map<PushChannel, Subscription<N>> same = byPattern.get(subscription.pattern);
         if (same == null) {
-            if (byPattern.size() >= patternsMax) {
-                throw FaultException.tooLarge(
-                        new Phrase("patterns"), byPattern.size() + 1L, patternsMax);
-            }
+            FaultException.requireAtMost(
+                    new Phrase("patterns"), byPattern.size() + 1L, patternsMax);
             same = new ConcurrentHashMap<>();
             byPattern.put(subscription.pattern, same);
         }

@@ -121,10 +121,6 @@ final class WatchedService implements PushRetries.Watched {
         return subscribers.containsKey(channel);
     }
 
-    boolean isIdle() {
-        return subscribers.isEmpty();
-    }
-
     /** Removes all subscriptions of a client. Returns whether no subscribers are left. */
     boolean unsubscribe(PushChannel channel) {
         subscribers.remove(channel);
@@ -182,7 +178,7 @@ final class WatchedService implements PushRetries.Watched {
     }
 
     private void pushAll() {
-        if (!pushing.getAsBoolean() && !isIdle()) {
+        if (!pushing.getAsBoolean() && !subscribers.isEmpty()) {
             runtime.after(settings.windowMax(), loop, this::pushAll);
             return;
         }

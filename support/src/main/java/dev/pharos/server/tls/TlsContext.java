@@ -31,11 +31,9 @@ record TlsContext(SslContext server, SslContext client, Credentials credentials)
         Credentials credentials = settings.files().load();
         List<X509Certificate> trusted =
                 settings.trust().isPresent() ? settings.trust().get().load() : credentials.chain();
-        X509Certificate[] chain = credentials.chain().toArray(X509Certificate[]::new);
-        X509Certificate[] anchors = trusted.toArray(X509Certificate[]::new);
-        X509Certificate[] clients =
-                Stream.concat(trusted.stream(), settings.operator().stream())
-                        .toArray(X509Certificate[]::new);
+        List<X509Certificate> chain = credentials.chain();
+        List<X509Certificate> clients =
+                Stream.concat(trusted.stream(), settings.operator().stream()).toList();
         try {
             SslContext server =
                     with(settings, SslContextBuilder.forServer(credentials.key(), chain))
@@ -51,7 +49,7 @@ record TlsContext(SslContext server, SslContext client, Credentials credentials)
             SslContext client =
                     with(settings, SslContextBuilder.forClient())
                             .keyManager(credentials.key(), chain)
-                            .trustManager(anchors)
+                            .trustManager(trusted)
                             // Do not verify host names. Certificates rarely contain the addresses
                             // in the node list.
                             .endpointIdentificationAlgorithm(null)

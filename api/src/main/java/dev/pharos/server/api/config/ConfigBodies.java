@@ -6,6 +6,7 @@ import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.WrittenBody;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.ResultCode;
+import dev.pharos.server.api.json.config.ConfigJson;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.Page;
 import java.io.ByteArrayOutputStream;
@@ -44,11 +45,9 @@ public record ConfigBodies(Executor tasks) {
     }
 
     /** Returns a page of configurations without their contents. */
-    public HttpResponse pageWithoutContents(
-            HttpCall call,
-            Page<Configuration> page,
-            BiConsumer<JsonWriter, Configuration> members) {
+    public HttpResponse pageWithoutContents(HttpCall call, Page<Configuration> page) {
         long characters = METADATA_CHARACTERS * page.items().size();
+        BiConsumer<JsonWriter, Configuration> members = ConfigJson::searchResultWithoutContent;
         return json(call, characters, json -> Results.pageMembers(json, page, members));
     }
 

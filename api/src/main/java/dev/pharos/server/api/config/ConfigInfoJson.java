@@ -39,13 +39,12 @@ final class ConfigInfoJson {
     static void detail(JsonWriter json, Configuration config, String namespace) {
         summary(json, config, namespace);
         json.text("content", config.content().text())
-                .textOrNull("desc", config.metadata().desc().orElse(null))
+                .textOrNull("desc", config.metadata().desc())
                 .text("encryptedDataKey", config.content().encryptedKey())
                 .textOrNull("createUser", ConfigJson.orNull(config.modified().author().user()))
                 .textOrNull("createIp", config.modified().author().ip())
                 .textOrNull(
-                        "configTags",
-                        config.metadata().tags().map(tags -> String.join(",", tags)).orElse(null));
+                        "configTags", config.metadata().tags().map(tags -> String.join(",", tags)));
     }
 
     /** Writes a gray release with its content and its rule. */

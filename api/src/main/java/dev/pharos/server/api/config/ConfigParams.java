@@ -7,6 +7,7 @@ import static dev.pharos.server.api.endpoint.Field.header;
 import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.config.ConfigCommand.Expected;
+import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.ConfigReader;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
@@ -89,6 +90,13 @@ public final class ConfigParams {
             exact("configDetail").about("a text that the content must contain").or("");
 
     private ConfigParams() {}
+
+    /** Returns metadata with only the fields that the console and change requests can edit. */
+    public static ConfigMetadata metadata(
+            Optional<String> app, Optional<List<String>> tags, Optional<String> desc) {
+        return new ConfigMetadata(
+                app, tags, desc, Optional.empty(), Optional.empty(), Optional.empty());
+    }
 
     /**
      * Returns the search criteria of API v3.

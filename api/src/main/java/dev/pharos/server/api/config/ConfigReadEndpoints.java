@@ -153,8 +153,7 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
         Page<Configuration> page = search(request);
         return ConfigResponses.asJson(
                 request.get(WITHOUT_CONTENT)
-                        ? bodies.pageWithoutContents(
-                                request.call(), page, ConfigJson::searchResultWithoutContent)
+                        ? bodies.pageWithoutContents(request.call(), page)
                         : withContents(request, page, !request.get(TAGS).isEmpty()));
     }
 

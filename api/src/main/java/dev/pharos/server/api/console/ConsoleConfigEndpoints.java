@@ -24,6 +24,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.config.ConfigParams;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoint.Form;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -124,7 +125,7 @@ public record ConsoleConfigEndpoints(
     private static final Param<Optional<String>> NEW_DESC =
             raw("desc").as(String::strip).optional();
     private static final Param<ConfigMetadata> NEW_METADATA =
-            Param.of(NEW_APP, NEW_TAGS, NEW_DESC, ConsoleConfigEndpoints::metadata);
+            Param.of(NEW_APP, NEW_TAGS, NEW_DESC, ConfigParams::metadata);
     private static final Param<Optional<Long>> BASE_ROW =
             raw("row")
                     .as(ConsoleConfigEndpoints::requireRow)
@@ -262,12 +263,6 @@ public record ConsoleConfigEndpoints(
                         .at("/v3/console/ops/config/listeners")
                         .takes(PAGE, KEY)
                         .answers(ListenerPage.class, this::listeners));
-    }
-
-    private static ConfigMetadata metadata(
-            Optional<String> app, Optional<List<String>> tags, Optional<String> desc) {
-        return new ConfigMetadata(
-                app, tags, desc, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** Refuses a blank row. Otherwise the request would succeed without rolling anything back. */

@@ -261,9 +261,7 @@ public record ConsoleServiceEndpoints(
 
     private InstancePage listInstances(Request request) {
         Page.Request wanted = request.get(PAGE);
-        if (wanted.size() > PAGE_MAX) {
-            throw FaultException.tooLarge("pageSize", wanted.size(), PAGE_MAX);
-        }
+        FaultException.requireAtMost("pageSize", wanted.size(), PAGE_MAX);
         ServiceView view = catalog.get(request.caller(), request.get(SERVICE));
         InstanceCluster cluster = NamingJson.cluster(view, request.get(CLUSTER));
         List<Instance> all =

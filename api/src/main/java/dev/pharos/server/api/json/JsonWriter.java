@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -113,6 +114,11 @@ public final class JsonWriter {
     /** Writes a string field. Writes a JSON null if the value is null. */
     public JsonWriter textOrNull(String name, @Nullable String value) {
         return value == null ? nullMember(name) : text(name, value);
+    }
+
+    /** Writes a string field. Writes a JSON null if the value is absent. */
+    public JsonWriter textOrNull(String name, Optional<String> value) {
+        return textOrNull(name, value.orElse(null));
     }
 
     /** Writes a field that is null. */

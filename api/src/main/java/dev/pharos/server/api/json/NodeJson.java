@@ -6,7 +6,6 @@ import dev.pharos.server.spi.cluster.ClusterView.Cluster;
 import dev.pharos.server.spi.cluster.ClusterView.Node;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a node as JSON, in the format of Nacos' core APIs. Pharos adds some fields of its own.
@@ -81,7 +80,7 @@ public record NodeJson(Cluster cluster, long nowMillis, NacosVersion version, bo
     }
 
     private void raftGroup(JsonWriter json, ClusterView.RaftStatus status) {
-        json.textOrNull("leader", leader(status))
+        json.textOrNull("leader", status.leader().flatMap(cluster::find).map(NodeJson::peer))
                 .texts("raftGroupMember", members())
                 .number("term", status.term());
     }
@@ -91,10 +90,6 @@ public record NodeJson(Cluster cluster, long nowMillis, NacosVersion version, bo
                 .filter(node -> node.status().isPresent())
                 .map(NodeJson::peer)
                 .toList();
-    }
-
-    private @Nullable String leader(ClusterView.RaftStatus status) {
-        return status.leader().flatMap(cluster::find).map(NodeJson::peer).orElse(null);
     }
 
     private static String peer(Node node) {

@@ -29,7 +29,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Shows the nodes and their Raft state in the formats of Nacos 1.1.3. */
 public record RaftStateEndpoints(
@@ -151,11 +150,8 @@ public record RaftStateEndpoints(
         }
     }
 
-    private static @Nullable String votedFor(Cluster cluster, RaftStatus status) {
-        return status.votedFor()
-                .flatMap(cluster::find)
-                .map(node -> node.address().toString())
-                .orElse(null);
+    private static Optional<String> votedFor(Cluster cluster, RaftStatus status) {
+        return status.votedFor().flatMap(cluster::find).map(node -> node.address().toString());
     }
 
     private static String state(Node node, RaftStatus status) {

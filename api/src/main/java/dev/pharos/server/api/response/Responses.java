@@ -3,9 +3,9 @@ package dev.pharos.server.api.response;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
@@ -62,9 +62,7 @@ public final class Responses {
             if (!accepted.contains("*/*")
                     && !accepted.contains("json")
                     && !accepted.contains("tion/*")) {
-                throw new FaultException(
-                        new Fault.Invalid(
-                                Fault.Topic.ACCEPTED_TYPE, "Accept", accepted, Phrase.of(JSON)));
+                throw Field.invalid(Fault.Topic.ACCEPTED_TYPE, "Accept", accepted, Phrase.of(JSON));
             }
         }
         return request.api() == Api.CONFIG_V1

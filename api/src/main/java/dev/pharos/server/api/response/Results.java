@@ -102,8 +102,6 @@ public final class Results {
 
     public static HttpResponse of(
             int status, ResultCode code, String message, Consumer<JsonWriter> data) {
-        Consumer<JsonWriter> head =
-                json -> json.number("code", code.number()).text("message", message);
-        return HttpResponse.json(status, JsonWriter.object(head.andThen(data)));
+        return ResultsV1.of(status, code.number(), message, data);
     }
 }

@@ -192,10 +192,7 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
         List<ListenedConfig> named = new ArrayList<>();
         for (JsonObject context : call.json().objects("configListenContexts")) {
             ListenedConfig listening = listened(context);
-            if (listening.length() > ListenedConfig.LENGTH_MAX) {
-                throw FaultException.tooLarge(
-                        "dataId", listening.length(), ListenedConfig.LENGTH_MAX);
-            }
+            FaultException.requireAtMost("dataId", listening.length(), ListenedConfig.LENGTH_MAX);
             named.add(listening);
         }
         boolean isWanted = call.json().flag("listen", true);

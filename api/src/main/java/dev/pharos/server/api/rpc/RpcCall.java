@@ -5,7 +5,6 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.api.grpc.Payload;
-import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.naming.GroupedNames;
 import dev.pharos.server.spi.Caller;
@@ -45,13 +44,8 @@ record RpcCall(
      * pending, so that a large body can be garbage collected.
      */
     RpcCall withoutBody() {
-        byte[] nothing = {'{', '}'};
-        return new RpcCall(
-                client,
-                caller,
-                Payload.of(request.type(), nothing),
-                Json.parse(nothing),
-                requestId);
+        Payload bare = Payload.of(request.type(), new byte[] {'{', '}'});
+        return new RpcCall(client, caller, bare, JsonObject.EMPTY, requestId);
     }
 
     /**

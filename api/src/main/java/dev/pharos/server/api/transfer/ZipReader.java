@@ -71,16 +71,9 @@ public final class ZipReader {
         } catch (IndexOutOfBoundsException | ArithmeticException _) {
             throw damaged();
         }
-        if (headers.size() > filesMax) {
-            throw FaultException.tooLarge(
-                    new Phrase("files in the archive"), headers.size(), filesMax);
-        }
-        if (unpacked > unpackedMaxBytes) {
-            throw FaultException.tooLarge(
-                    new Phrase("unpacked size of the archive in bytes"),
-                    unpacked,
-                    unpackedMaxBytes);
-        }
+        FaultException.requireAtMost(new Phrase("files in the archive"), headers.size(), filesMax);
+        FaultException.requireAtMost(
+                new Phrase("unpacked size of the archive in bytes"), unpacked, unpackedMaxBytes);
     }
 
     /** Returns whether the bytes begin like a zip file. */

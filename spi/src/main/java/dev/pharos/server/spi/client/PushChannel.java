@@ -39,10 +39,5 @@ public interface PushChannel {
      *
      * @param clusters the cluster list of the subscription, exactly as the client sent it
      */
-    record Subscription(PushChannel channel, String clusters) {
-        /** Describes the client for operators. */
-        public Subscriber subscriber() {
-            return channel.subscriber();
-        }
-    }
+    record Subscription(PushChannel channel, String clusters) {}
 }

@@ -42,13 +42,11 @@ public final class ConfigJson {
                 .number("modifyTime", config.modified().atMillis())
                 .textOrNull("createUser", orNull(config.modified().author().user()))
                 .text("createIp", config.modified().author().ip())
-                .textOrNull("desc", metadata.desc().orElse(null))
-                .textOrNull("use", metadata.use().orElse(null))
-                .textOrNull("effect", metadata.effect().orElse(null))
-                .textOrNull("schema", metadata.schema().orElse(null))
-                .textOrNull(
-                        "configTags",
-                        metadata.tags().map(tags -> String.join(",", tags)).orElse(null));
+                .textOrNull("desc", metadata.desc())
+                .textOrNull("use", metadata.use())
+                .textOrNull("effect", metadata.effect())
+                .textOrNull("schema", metadata.schema())
+                .textOrNull("configTags", metadata.tags().map(tags -> String.join(",", tags)));
     }
 
     /** Writes a search result without the content of the configuration. */
@@ -148,14 +146,10 @@ public final class ConfigJson {
             String extInfoName,
             Optional<ConfigContent> content,
             Optional<HistoryRow.RowWithBody> row) {
-        json.textOrNull(prefix + "Md5", content.map(ConfigContent::md5).orElse(null))
-                .textOrNull(prefix + "Content", content.map(ConfigContent::text).orElse(null))
-                .textOrNull(
-                        prefix + "EncryptedDataKey",
-                        content.map(ConfigContent::encryptedKey).orElse(null))
-                .textOrNull(
-                        extInfoName,
-                        row.map(one -> extInfo(one.row(), one.body().metadata())).orElse(null));
+        json.textOrNull(prefix + "Md5", content.map(ConfigContent::md5))
+                .textOrNull(prefix + "Content", content.map(ConfigContent::text))
+                .textOrNull(prefix + "EncryptedDataKey", content.map(ConfigContent::encryptedKey))
+                .textOrNull(extInfoName, row.map(one -> extInfo(one.row(), one.body().metadata())));
     }
 
     /**
@@ -173,8 +167,8 @@ public final class ConfigJson {
                 .text("group", row.key().group())
                 .text("tenant", tenant(row.key().namespace()))
                 .text("appName", metadata.app().orElse(""))
-                .textOrNull("md5", content.map(ConfigContent::md5).orElse(null))
-                .textOrNull("content", content.map(ConfigContent::text).orElse(null))
+                .textOrNull("md5", content.map(ConfigContent::md5))
+                .textOrNull("content", content.map(ConfigContent::text))
                 .text("srcIp", row.changed().author().ip())
                 .textOrNull("srcUser", user(row))
                 .text("opType", "%-10s".formatted(row.operation().letter()))
@@ -183,8 +177,7 @@ public final class ConfigJson {
                 .text("extInfo", extInfo(row, metadata))
                 .text("createdTime", Timestamps.iso(row.published().atMillis()))
                 .text("lastModifiedTime", Timestamps.iso(row.changed().atMillis()))
-                .textOrNull(
-                        "encryptedDataKey", content.map(ConfigContent::encryptedKey).orElse(null));
+                .textOrNull("encryptedDataKey", content.map(ConfigContent::encryptedKey));
     }
 
     /**

@@ -32,9 +32,7 @@ public final class NameExpression implements Predicate<String> {
         this.field = field;
         this.expression = expression;
         this.isLiteral = LITERAL.matcher(expression).matches();
-        if (expression.length() > LENGTH_MAX) {
-            throw FaultException.tooLarge(field, expression.length(), LENGTH_MAX);
-        }
+        FaultException.requireAtMost(field, expression.length(), LENGTH_MAX);
         try {
             this.pattern = Pattern.compile(isLiteral ? "" : expression);
         } catch (PatternSyntaxException broken) {
