@@ -32,9 +32,7 @@ public record TlsSettings(
     /**
      * The allowed protocol versions and cipher suites. An empty list selects the JDK's defaults.
      */
-    public record Algorithms(List<String> protocols, List<String> ciphers) {
-        public static final Algorithms STANDARD = new Algorithms(List.of(), List.of());
-    }
+    public record Algorithms(List<String> protocols, List<String> ciphers) {}
 
     /**
      * Returns a copy of these settings that also trusts the given client certificate of the

@@ -26,6 +26,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource(PushChannelContract.Kind.class)
 final class PushChannelContract {
+    private static final ChangeEvent.Acknowledgement IGNORED =
+            new ChangeEvent.Acknowledgement() {
+                @Override
+                public void arrived() {}
+
+                @Override
+                public void missing() {}
+            };
+
     private static final int MANY = 2000;
     private static final Duration LONG = PushChannelFixture.ACK.multipliedBy(5);
 
@@ -64,9 +73,9 @@ final class PushChannelContract {
 
     @Test
     void deliversAcceptedChanges() {
-        assertThat(channel.offer(client.notice(1, ChangeEvent.Acknowledgement.NONE))).isTrue();
+        assertThat(channel.offer(client.notice(1, IGNORED))).isTrue();
         await().untilAsserted(() -> assertThat(client.received()).containsOnly(1));
-        assertThat(channel.offer(client.notice(2, ChangeEvent.Acknowledgement.NONE)))
+        assertThat(channel.offer(client.notice(2, IGNORED)))
                 .as("it stays subscribed")
                 .isEqualTo(client.staysSubscribed());
     }
@@ -76,8 +85,7 @@ final class PushChannelContract {
         assumeStaysSubscribed();
         fixture.hold();
         for (int state = 1; state <= 50; state++) {
-            assertThat(channel.offer(client.notice(state, ChangeEvent.Acknowledgement.NONE)))
-                    .isTrue();
+            assertThat(channel.offer(client.notice(state, IGNORED))).isTrue();
         }
         fixture.release();
         await().untilAsserted(() -> assertThat(client.received()).isNotEmpty().endsWith(50));
@@ -91,17 +99,17 @@ final class PushChannelContract {
     void doesNotRepeatAStateAfterANewerOne() {
         assumeStaysSubscribed();
         client.acknowledges(false);
-        assertThat(channel.offer(client.notice(1, ChangeEvent.Acknowledgement.NONE))).isTrue();
+        assertThat(channel.offer(client.notice(1, IGNORED))).isTrue();
         await().untilAsserted(() -> assertThat(client.received()).contains(1));
         client.acknowledges(true);
-        assertThat(channel.offer(client.notice(2, ChangeEvent.Acknowledgement.NONE))).isTrue();
+        assertThat(channel.offer(client.notice(2, IGNORED))).isTrue();
         await().untilAsserted(() -> assertThat(client.received()).contains(2));
         await().during(LONG).untilAsserted(() -> assertThat(client.received()).isSorted());
     }
 
     @Test
     void doesNotBlockOnASlowClient() throws Exception {
-        ChangeEvent event = client.notice(1, ChangeEvent.Acknowledgement.NONE);
+        ChangeEvent event = client.notice(1, IGNORED);
         fixture.hold();
         List<CompletableFuture<Void>> callers = new ArrayList<>();
         for (int caller = 0; caller < 4; caller++) {
@@ -118,7 +126,7 @@ final class PushChannelContract {
     @Test
     void returnsFalseForeverAfterTheClientHasGone() throws IOException {
         client.leave();
-        ChangeEvent event = client.notice(1, ChangeEvent.Acknowledgement.NONE);
+        ChangeEvent event = client.notice(1, IGNORED);
         await().until(() -> !channel.offer(event));
         for (int i = 0; i < 100; i++) {
             assertThat(channel.offer(event)).isFalse();
@@ -133,7 +141,7 @@ final class PushChannelContract {
     @Test
     void ignoresChangesOfOtherSubjects() {
         assertThat(channel.offer(aboutAnotherConfiguration())).isTrue();
-        assertThat(channel.offer(client.notice(1, ChangeEvent.Acknowledgement.NONE))).isTrue();
+        assertThat(channel.offer(client.notice(1, IGNORED))).isTrue();
         await().untilAsserted(() -> assertThat(client.received()).contains(1));
     }
 
@@ -159,7 +167,7 @@ final class PushChannelContract {
 
     @Test
     void acceptsOffersAfterItsEngineHasClosed() {
-        ChangeEvent event = client.notice(1, ChangeEvent.Acknowledgement.NONE);
+        ChangeEvent event = client.notice(1, IGNORED);
         fixture.end();
         for (int i = 0; i < 10; i++) {
             var _ = channel.offer(event); // may return true or false, but not throw
@@ -183,13 +191,13 @@ final class PushChannelContract {
 
     private static ChangeEvent aboutAnotherConfiguration() {
         ConfigKey other = new ConfigKey(Namespace.PUBLIC, "g", "other");
-        return new ChangeEvent.ConfigChanged(other, ChangeEvent.Acknowledgement.NONE);
+        return new ChangeEvent.ConfigChanged(other, IGNORED);
     }
 
     private static ChangeEvent aboutAnotherService() {
         ServiceName other = new ServiceName(Namespace.PUBLIC, "g", "other");
         return new ChangeEvent.ServiceChanged(
-                new EncodedValue<>(ServiceView.empty(other)), "", ChangeEvent.Acknowledgement.NONE);
+                new EncodedValue<>(ServiceView.empty(other)), "", IGNORED);
     }
 
     private static ChangeEvent.Acknowledgement counting(AtomicInteger calls) {

@@ -155,7 +155,7 @@ final class PushChannelFixture implements AutoCloseable {
                         dispatcher);
         InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         sender =
-                UdpSender.open(
+                new UdpSender(
                         loops,
                         any,
                         new UdpSender.Limits(ACK, 1 << 16),
@@ -194,7 +194,7 @@ final class PushChannelFixture implements AutoCloseable {
                         new GrpcServer.Sockets(any, loops, Optional.empty()),
                         limits(),
                         new RpcDispatcher(services),
-                        GrpcServer.CallListener.NONE,
+                        (_, _, _) -> {},
                         runtime::millis);
         grpc.start();
         grpc.ready();

@@ -158,6 +158,6 @@ final class CertificateFilesTest {
                 TlsSettings.ClientCertificate.NONE,
                 Optional.empty(),
                 true,
-                TlsSettings.Algorithms.STANDARD);
+                new TlsSettings.Algorithms(List.of(), List.of()));
     }
 }

@@ -195,11 +195,8 @@ public record HttpAuthenticator(
         if (sent.isEmpty() || api == Api.AUTH_V1 || api == Api.AUTH_V3) {
             throw new FaultException(LoginService.NO_LOGIN);
         }
-        String ip = call.remote().getAddress().getHostAddress();
-        return logins.check(
-                new LoginService.Origin(ip, Request.ip(call)),
-                sent.get().user(),
-                sent.get().password());
+        LoginService.Origin origin = new LoginService.Origin(call.socketIp(), Request.ip(call));
+        return logins.check(origin, sent.get().user(), sent.get().password());
     }
 
     private record Credentials(String user, String password) {

@@ -145,7 +145,7 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, Login
     }
 
     private static LoginService.Origin origin(Request request) {
-        return new LoginService.Origin(request.socketIp(), request.ip());
+        return new LoginService.Origin(request.call().socketIp(), request.ip());
     }
 
     private static HttpResponse response(Session session) {

@@ -74,14 +74,7 @@ public final class Request {
 
     /** Returns the value of a parameter. Fails with {@code Invalid} if its values differ. */
     Optional<String> parameter(String name) {
-        if (own.isEmpty()) {
-            return call.parameter(name);
-        }
-        List<String> sent = own.get().values(name);
-        if (sent.stream().distinct().count() > 1) {
-            throw HttpCall.conflictingValues(name);
-        }
-        return sent.stream().findFirst();
+        return HttpCall.onlyValue(name, parameters(name));
     }
 
     JsonObject jsonBody() {
@@ -108,7 +101,7 @@ public final class Request {
         if (api == Api.NAMING_V1 || api == Api.CONSOLE_V1 || api == Api.PROMETHEUS) {
             String app = call.parameter("app").orElse("");
             return new Caller(
-                    socketIp(call),
+                    call.socketIp(),
                     version.filter(Request::isSdk).orElse(agent),
                     app,
                     principal,
@@ -135,19 +128,7 @@ public final class Request {
 
     /** Works like {@link #ip()}, for a call that has not reached its endpoint yet. */
     public static String ip(HttpCall call) {
-        return IpAddressParser.clientAddress(call::header, socketIp(call));
-    }
-
-    /**
-     * Returns the address that the connection comes from. Unlike {@link #ip}, it cannot be changed
-     * by a header.
-     */
-    public String socketIp() {
-        return socketIp(call);
-    }
-
-    private static String socketIp(HttpCall call) {
-        return call.remote().getAddress().getHostAddress();
+        return IpAddressParser.clientAddress(call::header, call.socketIp());
     }
 
     private static boolean isSdk(String agent) {

@@ -50,9 +50,6 @@ public final class GrpcServer implements AutoCloseable {
      */
     @FunctionalInterface
     public interface CallListener {
-        /** Ignores all requests. */
-        CallListener NONE = (_, _, _) -> {};
-
         /**
          * Records an answered request.
          *

@@ -63,13 +63,11 @@ public final class HttpCall {
     /**
      * A file from a {@code multipart/form-data} body.
      *
-     * @param fileName the name that the client sent, which may be empty
-     * @param contentType the type that the client declared, which may be empty
      * @param content the bytes of the file, which must not be changed
      */
     // An array in a record breaks equals(), but uploads are never compared.
     @SuppressWarnings("ArrayRecordComponent")
-    public record Upload(String fileName, String contentType, byte[] content) {}
+    public record Upload(byte[] content) {}
 
     private final RequestTarget target;
     private final HttpHeaders headers;
@@ -140,7 +138,11 @@ public final class HttpCall {
      *     if a value cannot be decoded
      */
     public Optional<String> parameter(String name) {
-        List<String> values = parameters(name);
+        return onlyValue(name, parameters(name));
+    }
+
+    /** Returns the value of a parameter. Throws an {@code Invalid} fault if its values differ. */
+    public static Optional<String> onlyValue(String name, List<String> values) {
         for (int i = 1; i < values.size(); i++) {
             if (!values.get(i).equals(values.getFirst())) {
                 throw conflictingValues(name);
@@ -231,6 +233,11 @@ public final class HttpCall {
     /** Returns the address that the connection comes from. */
     public InetSocketAddress remote() {
         return remote;
+    }
+
+    /** Returns the IP address of the connection. No header can change this address. */
+    public String socketIp() {
+        return remote.getAddress().getHostAddress();
     }
 
     /**

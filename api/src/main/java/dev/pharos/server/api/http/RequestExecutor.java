@@ -229,7 +229,7 @@ final class RequestExecutor {
                     "refused {} {} by={} reason=\"{}\"",
                     call.method(),
                     call.path(),
-                    call.remote().getAddress().getHostAddress(),
+                    call.socketIp(),
                     refused.fault().message());
         }
     }

@@ -328,14 +328,11 @@ sealed interface RequestParameters {
                 throw tooMany();
             }
             String disposition = "";
-            String type = "";
             for (String line : head.split("\r\n", -1)) {
                 int colon = line.indexOf(':');
                 String name = colon < 0 ? "" : line.substring(0, colon).toLowerCase(Locale.ROOT);
                 if (name.equals("content-disposition")) {
                     disposition = line.substring(colon + 1).strip();
-                } else if (name.equals("content-type")) {
-                    type = line.substring(colon + 1).strip();
                 }
             }
             String name = attribute(disposition, "name");
@@ -344,8 +341,7 @@ sealed interface RequestParameters {
             }
             if (disposition.toLowerCase(Locale.ROOT).contains("filename=")) {
                 byte[] content = Arrays.copyOfRange(body, from, to);
-                if (files.put(name, new Upload(attribute(disposition, "filename"), type, content))
-                        != null) {
+                if (files.put(name, new Upload(content)) != null) {
                     repeatedFiles.add(name);
                 }
             } else {

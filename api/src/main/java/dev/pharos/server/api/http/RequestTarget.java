@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param error the rule that the URI violates, or an empty phrase if the URI is valid
  */
 record RequestTarget(String method, String uri, String path, String query, Phrase error) {
-    private static final byte[] NOTHING = {};
-
     /** Bit sets of the ASCII characters that a URI must not contain. */
     private static final long UNFIT_LOW =
             ~0L >>> 31 | 1L << '"' | 1L << '#' | 1L << '<' | 1L << '>';
@@ -40,7 +38,7 @@ record RequestTarget(String method, String uri, String path, String query, Phras
     }
 
     byte[] queryBytes() {
-        return query.isEmpty() ? NOTHING : query.getBytes(ISO_8859_1);
+        return query.getBytes(ISO_8859_1);
     }
 
     /**

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -163,13 +162,6 @@ public final class Router {
                 .findFirst()
                 .map(Section::errors)
                 .orElseThrow();
-    }
-
-    /** Returns the route for a method and a path. Tests use this to check the route table. */
-    public Optional<Route> route(String method, String path) {
-        return find(method, path) instanceof Found.Served served
-                ? Optional.of(served.route())
-                : Optional.empty();
     }
 
     private void add(Section section, Route route) {

@@ -10,13 +10,13 @@ import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** The event loops of this node. All protocols share them, so the node needs only a few threads. */
 public final class EventLoops implements AutoCloseable {
     private static final int THREADS_MIN = 2;
     private static final int THREADS_MAX = 4;
+    private static final int CLOSE_SECONDS = 5;
 
     private final EventLoopGroup group;
 
@@ -60,18 +60,12 @@ public final class EventLoops implements AutoCloseable {
     }
 
     /**
-     * Runs the queued tasks, stops the threads, and waits for them. This closes all open
-     * connections, so drain the servers first.
-     *
-     * @param timeout the time after which the threads stop even if tasks remain
+     * Runs the queued tasks, stops the threads, and waits up to five seconds for them. This closes
+     * all open connections, so drain the servers first.
      */
-    public void close(Duration timeout) {
-        group.shutdownGracefully(0, timeout.toNanos(), TimeUnit.NANOSECONDS)
-                .awaitUninterruptibly(timeout.toNanos(), TimeUnit.NANOSECONDS);
-    }
-
     @Override
     public void close() {
-        close(Duration.ofSeconds(5));
+        group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
     }
 }

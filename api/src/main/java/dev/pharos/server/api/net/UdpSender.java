@@ -55,8 +55,7 @@ public final class UdpSender implements AutoCloseable {
     }
 
     /**
-     * A callback that is told once whether a packet was acknowledged or lost. It usually runs on an
-     * event loop.
+     * The callback of one packet. It runs on an event loop, and is not told if the packet is lost.
      */
     public interface DeliveryCallback {
         /**
@@ -66,8 +65,6 @@ public final class UdpSender implements AutoCloseable {
         boolean isOvertaken();
 
         void acknowledged(Duration took);
-
-        void lost();
     }
 
     /** An unacknowledged packet. Only the event loop uses it. */
@@ -87,7 +84,13 @@ public final class UdpSender implements AutoCloseable {
     private final BufferBudget budget =
             BufferBudget.ofHeap("udp-pushes", new Phrase("UDP pushes"), HEAP_SHARE);
 
-    private UdpSender(
+    /**
+     * Opens the socket. This method blocks briefly, so do not call it on an event loop.
+     *
+     * @param acks a function that reads the packet number from an acknowledgement. Its result is
+     *     empty for other datagrams.
+     */
+    public UdpSender(
             EventLoops loops,
             InetSocketAddress address,
             Limits limits,
@@ -95,21 +98,6 @@ public final class UdpSender implements AutoCloseable {
             throws IOException {
         this.limits = limits;
         this.channel = loops.bindUdp(address, "", new Inbound(acks));
-    }
-
-    /**
-     * Opens the socket. This method blocks briefly, so do not call it on an event loop.
-     *
-     * @param acks a function that reads the packet number from an acknowledgement. Its result is
-     *     empty for other datagrams.
-     */
-    public static UdpSender open(
-            EventLoops loops,
-            InetSocketAddress address,
-            Limits limits,
-            Function<byte[], OptionalLong> acks)
-            throws IOException {
-        return new UdpSender(loops, address, limits, acks);
     }
 
     /**
@@ -128,11 +116,6 @@ public final class UdpSender implements AutoCloseable {
         return budget;
     }
 
-    /** Returns the local address of the socket. */
-    public InetSocketAddress address() {
-        return (InetSocketAddress) channel.localAddress();
-    }
-
     /**
      * Sends a packet. A long packet is compressed.
      *
@@ -140,8 +123,8 @@ public final class UdpSender implements AutoCloseable {
      */
     public void send(InetSocketAddress to, long id, byte[] plain, DeliveryCallback callback) {
         byte[] bytes = plain.length < ZIPPED_FROM_BYTES ? plain : zipped(plain);
-        if (bytes.length > DATAGRAM_MAX_BYTES || !onLoop(() -> begin(to, id, bytes, callback))) {
-            callback.lost();
+        if (bytes.length <= DATAGRAM_MAX_BYTES) {
+            onLoop(() -> begin(to, id, bytes, callback));
         }
     }
 
@@ -150,7 +133,7 @@ public final class UdpSender implements AutoCloseable {
      * Does nothing if the packet was already acknowledged or lost.
      */
     public void withdraw(long id) {
-        var _ = onLoop(() -> lose(id));
+        onLoop(() -> take(id));
     }
 
     /** Closes the socket without waiting for acknowledgements. Blocks briefly. */
@@ -159,27 +142,22 @@ public final class UdpSender implements AutoCloseable {
         channel.close().awaitUninterruptibly();
     }
 
-    /** Runs a task on the event loop. Returns false if the loop has shut down. */
-    private boolean onLoop(Runnable task) {
+    private void onLoop(Runnable task) {
         try {
             channel.eventLoop().execute(task);
-            return true;
         } catch (RejectedExecutionException _) {
-            return false;
+            // The event loop has shut down, so no packet can be sent.
         }
     }
 
     private void begin(InetSocketAddress to, long id, byte[] bytes, DeliveryCallback callback) {
         if (callback.isOvertaken()) {
-            callback.lost();
             return;
         }
         BufferBudget.Holding holding = budget.holding();
         if (pending.size() < limits.pendingMax() && holding.resize(PENDING_BYTES + bytes.length)) {
             Future<?> timer = afterTimeout(() -> sendAgain(to, id, bytes));
             pending.put(id, new Pending(callback, holding, System.nanoTime(), timer));
-        } else {
-            callback.lost();
         }
         write(to, bytes);
     }
@@ -201,13 +179,9 @@ public final class UdpSender implements AutoCloseable {
         Pending packet = pending.get(id);
         if (packet != null) {
             write(to, bytes);
-            Future<?> timer = afterTimeout(() -> lose(id));
+            Future<?> timer = afterTimeout(() -> take(id));
             pending.put(id, new Pending(packet.callback, packet.holding, packet.sentNanos, timer));
         }
-    }
-
-    private void lose(long id) {
-        take(id).ifPresent(packet -> packet.callback.lost());
     }
 
     private Future<?> afterTimeout(Runnable task) {
@@ -250,8 +224,8 @@ public final class UdpSender implements AutoCloseable {
         }
 
         /**
-         * Ignores errors such as an unreachable receiver. The packet is reported as lost anyway
-         * when no acknowledgement arrives.
+         * Ignores errors such as an unreachable receiver. The packet counts as lost anyway when no
+         * acknowledgement arrives.
          */
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {}

@@ -255,9 +255,6 @@ public final class UdpSubscriptions {
                             statistics.arrived(took.toMillis());
                             changed.acknowledgement().arrived();
                         }
-
-                        @Override
-                        public void lost() {}
                     });
         }
 

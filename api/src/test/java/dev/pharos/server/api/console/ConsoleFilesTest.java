@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.server.api.endpoint.EndpointCalls;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.http.RouteLookup;
 import dev.pharos.server.api.http.Router;
 import dev.pharos.server.api.response.ApiErrors;
 import java.io.ByteArrayOutputStream;
@@ -74,12 +75,13 @@ final class ConsoleFilesTest {
     private HttpResponse get(Map<String, byte[]> files, String uri, Map<String, String> headers) {
         ConsoleFiles console = new ConsoleFiles(name -> Optional.ofNullable(files.get(name)));
         HttpCall call = HttpCall.of("GET", uri, headers, new byte[0]);
-        return Router.of(
+        Router router =
+                Router.of(
                         List.of(
                                 new Router.Section(
                                         "/nacos", EndpointCalls.routes(console), errors)),
-                        errors)
-                .route("GET", call.path())
+                        errors);
+        return RouteLookup.find(router, "GET", call.path())
                 .map(route -> route.handler().serve(call).toCompletableFuture().join())
                 .orElseGet(() -> errors.notFound(call));
     }

@@ -30,10 +30,10 @@ final class RouterTest {
 
     @Test
     void findsByExactPathThenByMethod() {
-        assertThat(router.route("GET", "/nacos/x")).isPresent();
-        assertThat(router.route("GET", "/nacos/x/")).isPresent();
-        assertThat(router.route("GET", "/nacos/x//")).isEmpty();
-        assertThat(router.route("get", "/nacos/x")).isEmpty();
+        assertThat(RouteLookup.find(router, "GET", "/nacos/x")).isPresent();
+        assertThat(RouteLookup.find(router, "GET", "/nacos/x/")).isPresent();
+        assertThat(RouteLookup.find(router, "GET", "/nacos/x//")).isEmpty();
+        assertThat(RouteLookup.find(router, "get", "/nacos/x")).isEmpty();
         assertThat(router.find("POST", "/nacos/x"))
                 .isEqualTo(new Found.NotAllowed(Set.of("GET", "PUT"), whole));
     }
@@ -51,25 +51,27 @@ final class RouterTest {
     @Test
     void findsAnyLastPartWhereNoOtherRouteFits() {
         Router files = section("/a", get("/a/*"), get("/a/x"));
-        assertThat(files.route("GET", "/a/x").orElseThrow().path()).isEqualTo("/a/x");
-        assertThat(files.route("GET", "/a/y").orElseThrow().path()).isEqualTo("/a/*");
-        assertThat(files.route("GET", "/a/y/z")).isEmpty();
+        assertThat(RouteLookup.find(files, "GET", "/a/x").orElseThrow().path()).isEqualTo("/a/x");
+        assertThat(RouteLookup.find(files, "GET", "/a/y").orElseThrow().path()).isEqualTo("/a/*");
+        assertThat(RouteLookup.find(files, "GET", "/a/y/z")).isEmpty();
     }
 
     @Test
     void servesHeadWhereverGetIs() {
-        assertThat(router.route("HEAD", "/nacos/x")).isPresent();
-        assertThat(router.route("HEAD", "/nacos/v1/ns/x")).isPresent();
-        assertThat(router.route("HEAD", "/nacos/v1/ns/y")).isEmpty();
+        assertThat(RouteLookup.find(router, "HEAD", "/nacos/x")).isPresent();
+        assertThat(RouteLookup.find(router, "HEAD", "/nacos/v1/ns/x")).isPresent();
+        assertThat(RouteLookup.find(router, "HEAD", "/nacos/v1/ns/y")).isEmpty();
     }
 
     @Test
     void findsAnyEndWhereNoOtherRouteFits() {
         Router router = section("/a", get("/a/**"), get("/a/b/**"), get("/a/b/c"));
-        assertThat(router.route("GET", "/a/b/c").orElseThrow().path()).isEqualTo("/a/b/c");
-        assertThat(router.route("GET", "/a/b/x/y").orElseThrow().path()).isEqualTo("/a/b/**");
-        assertThat(router.route("GET", "/a/x").orElseThrow().path()).isEqualTo("/a/**");
-        assertThat(router.route("GET", "/b")).isEmpty();
+        assertThat(RouteLookup.find(router, "GET", "/a/b/c").orElseThrow().path())
+                .isEqualTo("/a/b/c");
+        assertThat(RouteLookup.find(router, "GET", "/a/b/x/y").orElseThrow().path())
+                .isEqualTo("/a/b/**");
+        assertThat(RouteLookup.find(router, "GET", "/a/x").orElseThrow().path()).isEqualTo("/a/**");
+        assertThat(RouteLookup.find(router, "GET", "/b")).isEmpty();
     }
 
     @Test

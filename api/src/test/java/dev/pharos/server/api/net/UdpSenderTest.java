@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,7 @@ final class UdpSenderTest {
 
     /** {@code patience} is the timeout of an acknowledgement. */
     private UdpSender open(Duration patience) throws IOException {
-        return UdpSender.open(
+        return new UdpSender(
                 loops,
                 HERE,
                 new UdpSender.Limits(patience, 2),
@@ -43,7 +44,7 @@ final class UdpSenderTest {
     void end() {
         sender.close();
         client.close();
-        loops.close(Duration.ZERO);
+        loops.close();
     }
 
     /** Records the outcome of a packet. */
@@ -58,11 +59,6 @@ final class UdpSenderTest {
         @Override
         public void acknowledged(Duration took) {
             delivery.complete("acknowledged");
-        }
-
-        @Override
-        public void lost() {
-            delivery.complete("lost");
         }
 
         String await() throws Exception {
@@ -84,9 +80,11 @@ final class UdpSenderTest {
     void acceptsAnAcknowledgementFromAnotherAddress() throws Exception {
         RecordedDelivery delivery = new RecordedDelivery();
         sender.send(receiver(), 7, "hello".getBytes(UTF_8), delivery);
-        assertThat(received()).asString(UTF_8).isEqualTo("hello");
+        DatagramPacket packet = new DatagramPacket(new byte[100], 100);
+        client.receive(packet);
+        assertThat(new String(packet.getData(), 0, packet.getLength(), UTF_8)).isEqualTo("hello");
         try (DatagramSocket other = new DatagramSocket(HERE)) {
-            other.send(new DatagramPacket("7".getBytes(UTF_8), 1, sender.address()));
+            other.send(new DatagramPacket("7".getBytes(UTF_8), 1, packet.getSocketAddress()));
         }
         assertThat(delivery.await()).isEqualTo("acknowledged");
     }
@@ -98,7 +96,10 @@ final class UdpSenderTest {
             hasty.send(receiver(), 8, "again".getBytes(UTF_8), delivery);
             assertThat(received()).asString(UTF_8).isEqualTo("again");
             assertThat(received()).asString(UTF_8).isEqualTo("again");
-            assertThat(delivery.await()).isEqualTo("lost");
+            Awaitility.await("the packet is given up")
+                    .atMost(Duration.ofMinutes(5))
+                    .until(() -> hasty.budget().used() == 0);
+            assertThat(delivery.delivery).isNotDone();
         }
     }
 
@@ -113,12 +114,13 @@ final class UdpSenderTest {
     }
 
     @Test
-    void reportsPacketsAsLostAfterTheLoopsHaveEnded() throws Exception {
+    void dropsPacketsAfterTheLoopsHaveEnded() throws Exception {
         sender.close();
-        loops.close(Duration.ofSeconds(5));
+        loops.close();
         RecordedDelivery delivery = new RecordedDelivery();
         sender.send(receiver(), 10, "late".getBytes(UTF_8), delivery);
-        assertThat(delivery.await()).isEqualTo("lost");
+        assertThat(sender.budget().used()).isZero();
+        assertThat(delivery.delivery).isNotDone();
     }
 
     @Test

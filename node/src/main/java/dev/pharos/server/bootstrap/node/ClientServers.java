@@ -39,7 +39,7 @@ record ClientServers(NodeCore node, EventLoops loops) {
     UdpSubscriptions openUdp() throws IOException {
         InetSocketAddress any = new InetSocketAddress(node.ports.httpSocket().getAddress(), 0);
         UdpSender sender =
-                UdpSender.open(
+                new UdpSender(
                         loops, any, UdpSender.Limits.standard(), UdpSubscriptions::acknowledged);
         node.onClose(sender::close);
         node.buffers.addForClients(sender.budget());

@@ -101,7 +101,7 @@ public final class GrpcParsers {
                         new GrpcServer.Sockets(address, UNUSED_LOOPS, Optional.empty()),
                         LIMITS,
                         new ScriptedPayloadHandler(),
-                        GrpcServer.CallListener.NONE,
+                        (_, _, _) -> {},
                         () -> 0);
         server.ready();
         EmbeddedChannel channel =

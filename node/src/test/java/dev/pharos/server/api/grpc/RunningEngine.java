@@ -26,12 +26,7 @@ final class RunningEngine implements AutoCloseable {
                         loops,
                         Optional.empty());
         server =
-                new GrpcServer(
-                        sockets,
-                        limits,
-                        handler,
-                        GrpcServer.CallListener.NONE,
-                        () -> 1_730_000_000_123L);
+                new GrpcServer(sockets, limits, handler, (_, _, _) -> {}, () -> 1_730_000_000_123L);
         try {
             server.start();
         } catch (IOException e) {

@@ -12,6 +12,7 @@ import dev.pharos.server.api.http.ErrorResponder;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
+import dev.pharos.server.api.http.RouteLookup;
 import dev.pharos.server.api.http.Router;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
@@ -98,7 +99,7 @@ final class NamingApiFixture implements AutoCloseable {
                 new SubscriptionService(validator, instances, dispatcher);
         this.settings = new NamingSettingsService(writer, stateMachine);
         this.sender =
-                UdpSender.open(
+                new UdpSender(
                         loops,
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         UdpSender.Limits.standard(),
@@ -142,7 +143,7 @@ final class NamingApiFixture implements AutoCloseable {
     /** Sends a request with all its parameters in the query. */
     HttpResponse call(String method, String rest, Map<String, String> headers) {
         HttpCall call = HttpCall.of(method, "/nacos/v1/ns/" + rest, headers, new byte[0]);
-        Optional<Route> route = router.route(method, call.path());
+        Optional<Route> route = RouteLookup.find(router, method, call.path());
         ErrorResponder errors = router.errorsFor(call.path());
         try {
             return route.isEmpty()
@@ -180,7 +181,7 @@ final class NamingApiFixture implements AutoCloseable {
     @Override
     public void close() {
         sender.close();
-        loops.close(Duration.ZERO);
+        loops.close();
     }
 
     private record OfRegistry(NamingStateMachine stateMachine, List<PersistentCommand> committed)

@@ -25,15 +25,6 @@ public sealed interface ChangeEvent {
      * The methods may be called on any thread, and must not block.
      */
     interface Acknowledgement {
-        Acknowledgement NONE =
-                new Acknowledgement() {
-                    @Override
-                    public void arrived() {}
-
-                    @Override
-                    public void missing() {}
-                };
-
         /** The client has acknowledged the event. */
         void arrived();
 

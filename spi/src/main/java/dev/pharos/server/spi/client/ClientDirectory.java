@@ -179,18 +179,14 @@ public interface ClientDirectory {
         /**
          * Returns all connected clients, including clients that have no subscriptions or listeners.
          */
-        default List<Subscriber> clients() {
-            return List.of(); // the default for a node without gRPC clients
-        }
+        List<Subscriber> clients();
 
         /**
          * Asks clients to reconnect to other nodes. Returns the number of clients that were asked.
          *
          * @param relocations how many clients of this node should move to each other node
          */
-        default int relocate(List<Relocation> relocations) {
-            return 0; // the default for a node without gRPC clients
-        }
+        int relocate(List<Relocation> relocations);
     }
 
     /** Returns a directory that covers only this node. */
