@@ -136,14 +136,11 @@ public final class RemoteConfigs implements ConfigSide {
 
     @Override
     public void createNamespace(NamespaceDefinition namespace) throws IOException {
-        Map<String, String> form =
-                Map.of(
-                        product.isV3() ? "namespaceId" : "customNamespaceId",
-                        namespace.namespace().id(),
-                        "namespaceName",
-                        namespace.name(),
-                        "namespaceDesc",
-                        namespace.desc());
+        String idField = product.isV3() ? "namespaceId" : "customNamespaceId";
+        Map<String, String> form = new HashMap<>();
+        form.put(idField, namespace.namespace().id());
+        form.put("namespaceName", namespace.name());
+        form.put("namespaceDesc", namespace.desc());
         requireDone(http.post(namespacesPath(""), form, Map.of()));
     }
 
@@ -310,7 +307,8 @@ public final class RemoteConfigs implements ConfigSide {
                                 .map(RemoteConfigs::parse));
     }
 
-    private static ConfigContent content(JsonObject json) {
+    /** Reads the content from a configuration in an answer of the API. */
+    public static ConfigContent content(JsonObject json) {
         return ConfigContent.of(
                 json.text("content", ""), json.text("type", ""), json.text("encryptedDataKey", ""));
     }

@@ -79,9 +79,7 @@ final class SingleCopies {
             throws IOException {
         Map<Instance.Address, Instance> next = new HashMap<>();
         refusals.toTry(wanted).forEach(one -> next.put(one.address(), one));
-        Set<Instance.Address> addresses =
-                listed.stream().map(Instance::address).collect(Collectors.toSet());
-        if (next.equals(written) && addresses.equals(next.keySet())) {
+        if (next.equals(written) && CopyRules.addresses(listed).equals(next.keySet())) {
             return refusals.reasons();
         }
         List<Instance> current = read();

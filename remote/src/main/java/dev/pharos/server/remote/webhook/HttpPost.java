@@ -34,12 +34,9 @@ import javax.net.ssl.SSLSocketFactory;
  */
 record HttpPost(NodeRuntime runtime, Predicate<InetAddress> isAllowed, Duration timeout) {
     ReceiverResponse send(WebhookMessage message) throws IOException {
+        Phrase invalid = new Phrase("the URL of the webhook is not valid");
         WebhookUrl url =
-                WebhookUrl.parse(message.url())
-                        .orElseThrow(
-                                () ->
-                                        new PhrasedException(
-                                                new Phrase("the URL of the webhook is not valid")));
+                WebhookUrl.parse(message.url()).orElseThrow(() -> new PhrasedException(invalid));
         long endMillis = runtime.steadyMillis() + timeout.toMillis();
         List<InetAddress> resolved = HostLookup.resolve(url.host(), timeout);
         List<InetAddress> allowed = resolved.stream().filter(isAllowed).toList();

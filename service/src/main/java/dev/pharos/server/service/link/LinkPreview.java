@@ -9,8 +9,6 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.link.configs.ConfigPlan;
-import dev.pharos.server.service.link.configs.LocalConfigs;
-import dev.pharos.server.service.link.configs.MissingNamespaces;
 import dev.pharos.server.service.link.side.CopyRules;
 import dev.pharos.server.service.link.side.OtherSide;
 import dev.pharos.server.service.link.side.Parallel;
@@ -64,11 +62,11 @@ public record LinkPreview(
             }
         }
 
-        Flow flow(LocalConfigs local, Survey survey, ConfigPlan plan, boolean imports) {
+        Flow flow(Survey survey, ConfigPlan plan, boolean imports) {
             Set<Namespace> used =
                     services.stream().map(ServiceName::namespace).collect(Collectors.toSet());
             List<NamespaceDefinition> missing =
-                    MissingNamespaces.of(local, survey.definedThere(), plan, used, imports);
+                    plan.missingNamespaces(survey.definedThere(), used, imports);
             return new Flow(
                     Names.of(missing.stream().map(one -> one.namespace().id()).toList()),
                     Names.of(services),
@@ -102,14 +100,7 @@ public record LinkPreview(
                         problems.add(Kind.UNREADABLE_THERE.at(service, Phrase.messageOf(e)));
                     }
                 });
-        LocalConfigs local = new LocalConfigs(here, link);
-        ConfigPlan plan =
-                ConfigPlan.of(
-                        local,
-                        other.configs(),
-                        new LinkView.Entry(link, 0),
-                        survey.namespaces(),
-                        Set.of());
+        ConfigPlan plan = ConfigPlan.preview(here, other, new LinkView.Entry(link, 0), survey);
         problems.addAll(plan.allProblems());
         boolean mayShare =
                 here.hasDatabase()
@@ -118,8 +109,8 @@ public record LinkPreview(
                         && plan.allProblems().isEmpty();
         return new LinkPreview(
                 other.description(),
-                imports.flow(local, survey, plan, true),
-                exports.flow(local, survey, plan, false),
+                imports.flow(survey, plan, true),
+                exports.flow(survey, plan, false),
                 plan.equal,
                 mayShare,
                 LinkProblem.countActionable(problems),

@@ -5,7 +5,6 @@ import dev.pharos.core.link.LinkView;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.link.configs.ConfigPlan;
 import dev.pharos.server.service.link.configs.LocalConfigs;
@@ -19,7 +18,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Refuses a change that would make a link delete, overwrite or disclose configurations. The refusal
@@ -41,41 +39,27 @@ record LinkRisks(ThisSide here) {
                         : new Phrase("at {link}").with("link", link.name());
         ConfigPlan plan;
         try (OtherSide other = LinkSession.connect(here, link)) {
-            List<Namespace> namespaces =
-                    Survey.take(here, other, link, other.namespacesOfServices()).namespaces();
-            plan =
-                    ConfigPlan.of(
-                            new LocalConfigs(here, link),
-                            other.configs(),
-                            changed,
-                            namespaces,
-                            Set.of());
+            Survey survey = Survey.take(here, other, link, other.namespacesOfServices());
+            plan = ConfigPlan.preview(here, other, changed, survey);
         } catch (IOException e) {
             throw unconfirmed(link, List.of(unknown(target, Phrase.messageOf(e))));
         }
         List<Phrase> risks = new ArrayList<>();
-        describe(
-                        new Phrase("the new direction would delete {names} {target}"),
-                        plan.losses(ConfigPlan.Action.REMOVE),
-                        target)
-                .ifPresent(risks::add);
-        describe(
-                        new Phrase("the new direction would overwrite {names} {target}"),
-                        plan.losses(ConfigPlan.Action.COPY),
-                        target)
-                .ifPresent(risks::add);
-        describe(
-                        new Phrase(
-                                "the next change of {names} would replace their different type,"
-                                        + " description or tags {target}"),
-                        known.stream()
-                                .filter(one -> one.kind() == Kind.DETAILS_DIFFER)
-                                .map(LinkProblem::item)
-                                .toList(),
-                        target)
-                .ifPresent(risks::add);
-        plan.problems.stream()
-                .filter(one -> one.kind() == Kind.UNREADABLE_THERE)
+        Phrase deletes = new Phrase("the new direction would delete {names} {target}");
+        describe(deletes, plan.losses(ConfigPlan.Action.REMOVE), target).ifPresent(risks::add);
+        Phrase overwrites = new Phrase("the new direction would overwrite {names} {target}");
+        describe(overwrites, plan.losses(ConfigPlan.Action.COPY), target).ifPresent(risks::add);
+        Phrase replaces =
+                new Phrase(
+                        "the next change of {names} would replace their different type,"
+                                + " description or tags {target}");
+        List<Phrase> withOtherDetails =
+                known.stream()
+                        .filter(one -> one.kind() == Kind.DETAILS_DIFFER)
+                        .map(LinkProblem::item)
+                        .toList();
+        describe(replaces, withOtherDetails, target).ifPresent(risks::add);
+        plan.unreadable().stream()
                 .findFirst()
                 .ifPresent(one -> risks.add(unknown(target, one.detail())));
         if (!risks.isEmpty()) {

@@ -6,6 +6,7 @@ import dev.pharos.core.link.LinkView;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.service.link.side.LinkSession;
 import dev.pharos.server.service.link.side.Pace;
 import dev.pharos.server.service.link.side.ThisSide;
@@ -66,14 +67,13 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     }
 
     public void start() {
-        here.naming()
-                .setChangeListener(
-                        service ->
-                                runners.values()
-                                        .forEach(
-                                                runner -> runner.instances().changedHere(service)));
+        here.naming().setChangeListener(this::changedHere);
         here.log().machine().setListener((_, _) -> here.runtime().tasks().execute(this::wake));
         wake();
+    }
+
+    private void changedHere(ServiceName service) {
+        runners.values().forEach(runner -> runner.instances().changedHere(service));
     }
 
     /**
@@ -81,26 +81,21 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
      * on them.
      */
     private synchronized void wake() {
-        List<LinkView.Entry> entries = here.log().entries();
-        if (watch == null && !timer.isClosed() && !entries.isEmpty()) {
+        List<Link> links = here.log().links();
+        if (watch == null && !timer.isClosed() && !links.isEmpty()) {
             NodeRuntime runtime = here.runtime();
             leaderSeenMillis = runtime.steadyMillis();
-            Link first = entries.getFirst().link();
             if (!view.isLeading()) {
-                runtime.tasks().execute(() -> warmUp(first));
+                runtime.tasks().execute(() -> warmUp(links.getFirst()));
             }
             timer.startNow(runtime, STEP, this::step);
 
-            watch =
-                    FindingWatch.start(
-                            runtime,
-                            findings,
-                            LASTING_CHECKS,
-                            () ->
-                                    responsible().stream()
-                                            .flatMap(one -> LinkFindings.of(one).stream())
-                                            .toList());
+            watch = FindingWatch.start(runtime, findings, LASTING_CHECKS, this::currentFindings);
         }
+    }
+
+    private List<Findings.Finding> currentFindings() {
+        return responsible().stream().flatMap(one -> LinkFindings.of(one).stream()).toList();
     }
 
     /**
@@ -151,8 +146,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
                         && firstReachable(cluster).equals(cluster.self());
         // While this node replays its log, its links and instances may be outdated.
         if ((leads || standsIn) && !here.log().machine().isStale()) {
-            here.log().entries().stream()
-                    .map(LinkView.Entry::link)
+            here.log().links().stream()
                     .filter(link -> !runners.containsKey(link.name()))
                     .forEach(this::run);
         }

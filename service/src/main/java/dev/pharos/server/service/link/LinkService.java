@@ -60,13 +60,7 @@ public record LinkService(
     /** Returns the link with this name, or all links. */
     public List<LinkReport> reports(Caller caller, Optional<String> name, boolean withClients) {
         catchUp(caller);
-        List<Link> links =
-                name.map(one -> List.of(require(one)))
-                        .orElseGet(
-                                () ->
-                                        here.log().entries().stream()
-                                                .map(LinkView.Entry::link)
-                                                .toList());
+        List<Link> links = name.map(one -> List.of(require(one))).orElseGet(here.log()::links);
         return links.stream().map(link -> report(link, withClients)).toList().stream()
                 .map(StageFailures::await)
                 .toList();
@@ -259,8 +253,7 @@ public record LinkService(
         if (!user.isEmpty() && here.accounts().get().users().get(user).isEmpty()) {
             throw FaultException.invalid("localUser", user, new Phrase("a user of this cluster"));
         }
-        for (LinkView.Entry entry : here.log().entries()) {
-            Link other = entry.link();
+        for (Link other : here.log().links()) {
             if (!other.name().equals(link.name())
                     && other.scope().overlaps(link.scope())
                     && shareAddress(other, link)) {

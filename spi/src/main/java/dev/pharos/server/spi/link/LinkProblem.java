@@ -156,6 +156,11 @@ public record LinkProblem(
             return new LinkProblem(this, item, detail);
         }
 
+        /** Returns a problem of one instance. */
+        public LinkProblem at(ServiceName service, Instance.Address address, Phrase detail) {
+            return at(nameOf(service, address), detail);
+        }
+
         /** A configuration that only the target side has is normal, for example. */
         private boolean needsAction() {
             return !List.of(

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.link.configs;
 
+import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.link.LinkView;
 import dev.pharos.core.link.LinkView.Synced.Phase;
@@ -7,6 +8,9 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.link.side.ConfigSide;
+import dev.pharos.server.service.link.side.OtherSide;
+import dev.pharos.server.service.link.side.Survey;
+import dev.pharos.server.service.link.side.ThisSide;
 import dev.pharos.server.spi.link.LinkProblem;
 import dev.pharos.server.spi.link.LinkProblem.Kind;
 import java.io.IOException;
@@ -58,7 +62,7 @@ public final class ConfigPlan {
 
     public final List<Step> steps = new ArrayList<>();
     final List<Withheld> withheld = new ArrayList<>();
-    public final List<LinkProblem> problems = new ArrayList<>();
+    private final List<LinkProblem> problems = new ArrayList<>();
 
     /** The changes to the record of the versions that the link may replace. */
     final List<LinkView.Synced> synced = new ArrayList<>();
@@ -82,7 +86,7 @@ public final class ConfigPlan {
      * @param newGrays the configurations that may have a gray release which the link has not
      *     recorded
      */
-    public static ConfigPlan of(
+    static ConfigPlan of(
             LocalConfigs local,
             ConfigSide other,
             LinkView.Entry entry,
@@ -123,6 +127,13 @@ public final class ConfigPlan {
         }
         plan.withholdMassRemoval(recorded.values().stream().mapToInt(Set::size).sum());
         return plan;
+    }
+
+    /** Returns the first plan that a link would make with the options of this entry. Blocks. */
+    public static ConfigPlan preview(
+            ThisSide here, OtherSide other, LinkView.Entry entry, Survey survey) {
+        LocalConfigs local = new LocalConfigs(here, entry.link());
+        return of(local, other.configs(), entry, survey.namespaces(), Set.of());
     }
 
     private void compareGray(ConfigSide other, ConfigKey item) {
@@ -224,12 +235,9 @@ public final class ConfigPlan {
     }
 
     private void note(Step step, Phase phase) {
-        note(
-                new LinkView.Synced(
-                        step.key(),
-                        fingerprint(step.key(), step.targetMd5()),
-                        phase,
-                        fingerprint(step.key(), step.sourceMd5())));
+        String target = fingerprint(step.key(), step.targetMd5());
+        String source = fingerprint(step.key(), step.sourceMd5());
+        note(new LinkView.Synced(step.key(), target, phase, source));
     }
 
     private void note(LinkView.Synced now) {
@@ -244,13 +252,8 @@ public final class ConfigPlan {
 
     private void follow(ConfigKey key, boolean imports, String sourceMd5, String targetMd5) {
         LinkView.Synced known = entry.synced(key);
-        Step step =
-                new Step(
-                        key,
-                        imports,
-                        sourceMd5.isEmpty() ? Action.REMOVE : Action.COPY,
-                        sourceMd5,
-                        targetMd5);
+        Action action = sourceMd5.isEmpty() ? Action.REMOVE : Action.COPY;
+        Step step = new Step(key, imports, action, sourceMd5, targetMd5);
         boolean isReplaceable = known.allowsReplacing(fingerprint(key, targetMd5), imports);
         if (isReplaceable && !(sourceMd5.isEmpty() && known.phase() == Phase.KEPT)) {
             add(step);
@@ -262,12 +265,8 @@ public final class ConfigPlan {
         } else if (isAllowed(step)) {
             Kind changed = imports ? Kind.CHANGED_HERE : Kind.CHANGED_THERE;
             Kind removed = imports ? Kind.REMOVED_HERE : Kind.REMOVED_THERE;
-            withheld.add(
-                    new Withheld(
-                            step,
-                            isReplaceable
-                                    ? Kind.MANY_REMOVED
-                                    : targetMd5.isEmpty() ? removed : changed));
+            Kind conflict = targetMd5.isEmpty() ? removed : changed;
+            withheld.add(new Withheld(step, isReplaceable ? Kind.MANY_REMOVED : conflict));
         }
     }
 
@@ -310,6 +309,28 @@ public final class ConfigPlan {
                 .map(Step::key)
                 .sorted()
                 .toList();
+    }
+
+    /**
+     * Returns the namespaces that the link must create: only the source side has defined them, and
+     * the link copies something from them. A link never changes or removes a namespace.
+     *
+     * @param imports true if the source is the other side, false if it is this cluster
+     */
+    public List<NamespaceDefinition> missingNamespaces(
+            List<NamespaceDefinition> definedThere, Set<Namespace> withInstances, boolean imports) {
+        Set<Namespace> used = new HashSet<>(withInstances);
+        steps.stream()
+                .filter(step -> step.imports() == imports && step.action() != Action.REMOVE)
+                .forEach(step -> used.add(step.key().namespace()));
+        (imports ? local.namespaces() : definedThere).forEach(one -> used.remove(one.namespace()));
+        List<NamespaceDefinition> ofSource = imports ? definedThere : local.namespaces();
+        return ofSource.stream().filter(one -> used.contains(one.namespace())).toList();
+    }
+
+    /** Returns a problem for each item that the link could not read on the other side. */
+    public List<LinkProblem> unreadable() {
+        return problems.stream().filter(one -> one.kind() == Kind.UNREADABLE_THERE).toList();
     }
 
     /** Returns the problems, including the writes that wait for the consent of an operator. */

@@ -12,6 +12,7 @@ import dev.pharos.server.service.link.configs.ConfigPlan.Step;
 import dev.pharos.server.service.link.side.Backoff;
 import dev.pharos.server.service.link.side.ConfigSide;
 import dev.pharos.server.service.link.side.ConfigSide.Version;
+import dev.pharos.server.service.link.side.IoTask;
 import dev.pharos.server.service.link.side.LinkSession;
 import dev.pharos.server.service.link.side.Pace;
 import dev.pharos.server.service.link.side.Parallel;
@@ -36,7 +37,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 
 /**
  * Copies configurations and namespaces across a link. Only one thread at a time may call {@link
@@ -86,10 +86,6 @@ public final class ConfigSync {
         }
     }
 
-    private interface Write {
-        void run() throws IOException;
-    }
-
     private final ThisSide here;
     private final Function<Boolean, Set<Namespace>> withCopies;
     private final Pace pace;
@@ -127,7 +123,7 @@ public final class ConfigSync {
         result.ifPresent(
                 last -> {
                     last.withheld().forEach(one -> steps.add(one.step()));
-                    last.details().ifPresent(one -> one.steps(last.link()).forEach(steps::add));
+                    last.details().ifPresent(one -> steps.addAll(one.steps(last.link())));
                 });
         steps.removeIf(step -> !names.isEmpty() && !names.contains(step.key().toString()));
         approved.addAll(steps);
@@ -167,10 +163,6 @@ public final class ConfigSync {
                         survey.namespaces(),
                         details.map(DetailCheck::withOtherGrays).orElse(Set.of()));
         if (Objects.equals(session.sharesDatabase, true)) {
-            List<LinkProblem> unreadable =
-                    plan.problems.stream()
-                            .filter(one -> one.kind() == Kind.UNREADABLE_THERE)
-                            .toList();
             result =
                     Optional.of(
                             new Result(
@@ -178,7 +170,7 @@ public final class ConfigSync {
                                     link,
                                     true,
                                     plan.equal,
-                                    unreadable,
+                                    plan.unreadable(),
                                     List.of(),
                                     plan.keysThere,
                                     Optional.empty()));
@@ -243,11 +235,8 @@ public final class ConfigSync {
             Optional<DetailCheck> details,
             int equal,
             boolean isSettled) {
-        List<LinkProblem> problems =
-                Stream.concat(
-                                plan.allProblems().stream(),
-                                refused.values().stream().map(Refused::problem))
-                        .toList();
+        List<LinkProblem> problems = new ArrayList<>(plan.allProblems());
+        refused.values().forEach(one -> problems.add(one.problem()));
         result =
                 Optional.of(
                         new Result(
@@ -271,12 +260,8 @@ public final class ConfigSync {
         for (boolean imports : List.of(true, false)) {
             ConfigSide target = imports ? local : other;
             for (NamespaceDefinition namespace :
-                    MissingNamespaces.of(
-                            local,
-                            survey.definedThere(),
-                            plan,
-                            withCopies.apply(imports),
-                            imports)) {
+                    plan.missingNamespaces(
+                            survey.definedThere(), withCopies.apply(imports), imports)) {
                 Attempt attempt = new Attempt("namespace " + namespace.namespace(), imports, "");
                 attempts.add(attempt);
                 attempt(
@@ -296,7 +281,7 @@ public final class ConfigSync {
      * Runs a write, unless the same write has failed a short time ago. A failure is recorded as a
      * problem of that item, so that it does not stop the other writes.
      */
-    private void attempt(Attempt attempt, Write write) {
+    private void attempt(Attempt attempt, IoTask write) {
         Refused before = refused.get(attempt);
         if (before != null && !before.backoff().isDue(here.runtime().steadyMillis())) {
             return;
@@ -338,7 +323,8 @@ public final class ConfigSync {
         }
         Optional<Version> wanted = step.imports() ? there : local.read(key);
         Optional<Version> current = step.imports() ? local.read(key) : there;
-        if (!md5(wanted).equals(step.sourceMd5()) || !md5(current).equals(step.targetMd5())) {
+        if (!Version.md5Of(wanted).equals(step.sourceMd5())
+                || !Version.md5Of(current).equals(step.targetMd5())) {
             return false;
         }
         if (wanted.isEmpty()) {
@@ -356,9 +342,5 @@ public final class ConfigSync {
             target.publish(key, wanted.get(), step.targetMd5());
         }
         return true;
-    }
-
-    private static String md5(Optional<Version> version) {
-        return version.map(one -> one.content().md5()).orElse("");
     }
 }

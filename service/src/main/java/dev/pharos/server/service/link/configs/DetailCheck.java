@@ -2,6 +2,7 @@ package dev.pharos.server.service.link.configs;
 
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.service.link.configs.ConfigPlan.Action;
 import dev.pharos.server.service.link.configs.ConfigPlan.Step;
 import dev.pharos.server.service.link.side.ConfigSide;
 import dev.pharos.server.spi.link.LinkProblem;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * Finds the configurations whose gray releases, type, description or tags differ between the sides
@@ -103,17 +103,12 @@ public final class DetailCheck {
     }
 
     /** Returns the writes that would give the target the details of the source. */
-    Stream<Step> steps(Link link) {
+    List<Step> steps(Link link) {
         boolean imports = link.configs().direction().imports();
-        return otherDetails.entrySet().stream()
-                .map(
-                        one ->
-                                new Step(
-                                        one.getKey(),
-                                        imports,
-                                        ConfigPlan.Action.DESCRIBE,
-                                        one.getValue(),
-                                        one.getValue()));
+        List<Step> all = new ArrayList<>();
+        otherDetails.forEach(
+                (key, md5) -> all.add(new Step(key, imports, Action.DESCRIBE, md5, md5)));
+        return all;
     }
 
     public List<LinkProblem> problems() {

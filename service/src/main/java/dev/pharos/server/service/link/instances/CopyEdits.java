@@ -4,6 +4,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceOverride;
+import dev.pharos.server.service.link.side.CopyRules;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.link.LinkProblem;
 import dev.pharos.server.spi.link.LinkProblem.Kind;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -193,7 +195,7 @@ final class CopyEdits {
      * the same address.
      */
     synchronized void keepCopiesOf(Collection<Instance> kept) {
-        var addresses = kept.stream().map(Instance::address).collect(Collectors.toSet());
+        Set<Instance.Address> addresses = CopyRules.addresses(kept);
         copies.forEach(
                 (address, copy) -> {
                     if (copy.isPending() && !addresses.contains(address)) {
@@ -397,18 +399,13 @@ final class CopyEdits {
     synchronized List<LinkProblem> problems() {
         undoneMillis.values().removeIf(millis -> runtime.steadyMillis() - millis > REPORT_MILLIS);
         List<LinkProblem> problems = new ArrayList<>();
-        undoneMillis
-                .keySet()
-                .forEach(
-                        address ->
-                                problems.add(
-                                        Kind.EDIT_UNDONE.at(LinkProblem.nameOf(service, address))));
+        for (Instance.Address address : undoneMillis.keySet()) {
+            problems.add(Kind.EDIT_UNDONE.at(service, address, Phrase.EMPTY));
+        }
         copies.forEach(
                 (address, copy) -> {
                     if (copy.isWanted && copy.isPending() && !copy.refusal.isEmpty()) {
-                        problems.add(
-                                Kind.EDIT_REFUSED.at(
-                                        LinkProblem.nameOf(service, address), copy.refusal));
+                        problems.add(Kind.EDIT_REFUSED.at(service, address, copy.refusal));
                     }
                 });
         return problems;

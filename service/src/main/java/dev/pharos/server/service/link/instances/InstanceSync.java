@@ -110,7 +110,7 @@ public final class InstanceSync {
      */
     public void adoptCopies() {
         here.services()
-                .filter(name -> !copiesHere(name).isEmpty())
+                .filter(name -> !localCopies.listed(name).isEmpty())
                 .forEach(name -> imports.add(service(name).name));
     }
 
@@ -124,7 +124,9 @@ public final class InstanceSync {
             return;
         }
         service.editsHere.observe(
-                service.importer.accepted(), copiesHere(service.name), runtime.steadyMillis());
+                service.importer.accepted(),
+                localCopies.listed(service.name),
+                runtime.steadyMillis());
         service.hasObservedEdits = true;
         if (isConfirmed) {
             service.editsHere.keepCopiesOf(service.importer.accepted());
@@ -134,16 +136,12 @@ public final class InstanceSync {
         }
     }
 
-    private List<Instance> copiesHere(ServiceName name) {
-        return here.instancesOf(name).stream().filter(link.get().importMark()::isOn).toList();
-    }
-
     private LinkedService service(ServiceName name) {
         return services.computeIfAbsent(
                 name,
                 _ -> {
                     List<Instance> adopted =
-                            copiesHere(name).stream().map(CopyMark::removeFrom).toList();
+                            localCopies.listed(name).stream().map(CopyMark::removeFrom).toList();
                     losses.observe(name, !adopted.isEmpty(), runtime.steadyMillis());
                     return new LinkedService(
                             runtime,
@@ -177,15 +175,13 @@ public final class InstanceSync {
 
     /** Applies new options of the link to all services. */
     public void linkChanged() {
-        services.values()
-                .forEach(
-                        service -> {
-                            service.retryNow();
-                            service.exportedBy = null;
-                            service.needsImport = true;
-                            imports.add(service.name);
-                            exchanges.add(service.name);
-                        });
+        for (LinkedService service : services.values()) {
+            service.retryNow();
+            service.exportedBy = null;
+            service.needsImport = true;
+            imports.add(service.name);
+            exchanges.add(service.name);
+        }
     }
 
     /** Handles a change of a service in this cluster. Never blocks. */
@@ -212,12 +208,9 @@ public final class InstanceSync {
     /** Adds new services, and reads a service again if its numbers differ from the known list. */
     public void surveyed(Survey survey, LinkSession by) {
         survey.services().keySet().forEach(this::service);
-        services.values()
-                .forEach(
-                        one ->
-                                one.counts =
-                                        survey.services()
-                                                .getOrDefault(one.name, OtherSide.Counts.NONE));
+        for (LinkedService service : services.values()) {
+            service.counts = survey.services().getOrDefault(service.name, OtherSide.Counts.NONE);
+        }
         by.survey = survey;
         for (LinkedService service : services.values()) {
             if (!isCurrent(service.readBy)) {

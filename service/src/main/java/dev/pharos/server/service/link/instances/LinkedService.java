@@ -11,6 +11,7 @@ import dev.pharos.server.service.link.side.OtherSide;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.link.LinkProblem;
 import dev.pharos.server.spi.link.LinkProblem.Kind;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,14 +42,8 @@ final class LinkedService {
                 List<Instance> wanted,
                 Map<Instance.Address, Phrase> refused,
                 Kind kind) {
-            List<LinkProblem> problems =
-                    refused.entrySet().stream()
-                            .map(
-                                    one ->
-                                            kind.at(
-                                                    LinkProblem.nameOf(service, one.getKey()),
-                                                    one.getValue()))
-                            .toList();
+            List<LinkProblem> problems = new ArrayList<>();
+            refused.forEach((address, reason) -> problems.add(kind.at(service, address, reason)));
             return new Written(wanted.size() - refused.size(), problems, !problems.isEmpty());
         }
 

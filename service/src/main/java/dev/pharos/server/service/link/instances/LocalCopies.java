@@ -7,19 +7,15 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.InstanceOverride;
-import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
+import dev.pharos.server.service.link.side.CopyRules;
 import dev.pharos.server.service.link.side.RefusedException;
 import dev.pharos.server.service.link.side.ThisSide;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.StageFailures;
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Registers the copies from the other side in this cluster. To the cluster, the link looks like a
@@ -65,11 +61,7 @@ final class LocalCopies {
      * failure.
      */
     boolean removeLeftovers(ServiceName service, List<Instance> wanted) throws RefusedException {
-        Set<Instance.Address> leftovers =
-                here.instancesOf(service).stream()
-                        .filter(mark::isOn)
-                        .map(Instance::address)
-                        .collect(Collectors.toCollection(HashSet::new));
+        Set<Instance.Address> leftovers = CopyRules.addresses(listed(service));
         wanted.forEach(one -> leftovers.remove(one.address()));
         if (!leftovers.isEmpty()) {
             // A deregistration also removes all instances of its own client, so it uses a client
@@ -98,25 +90,16 @@ final class LocalCopies {
         }
     }
 
+    /** Returns the link's copies of a service that this cluster lists now. */
+    List<Instance> listed(ServiceName service) {
+        return here.instancesOf(service).stream().filter(mark::isOn).toList();
+    }
+
     /** Removes what an operator has set for the address of a copy. Blocks. */
     void restore(ServiceName service, Instance copy) throws RefusedException {
         if (ThisSide.await(() -> here.naming().overrides(service)).containsKey(copy.address())) {
             ThisSide.await(() -> here.instances().removeOverride(caller, service, copy.address()));
         }
-    }
-
-    /** Applies the edit of a copy on the other side to its original in this cluster. Blocks. */
-    static void editOriginal(
-            ThisSide here,
-            Link link,
-            ServiceName service,
-            Instance.Address address,
-            InstanceOverride edit)
-            throws RefusedException {
-        var command =
-                new AdjustOverride(
-                        service, address, edit.enabled(), edit.weight(), Optional.empty());
-        ThisSide.await(() -> here.instances().adjust(ThisSide.caller(link, ""), command));
     }
 
     void close() {

@@ -5,6 +5,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceFilter;
 import dev.pharos.core.naming.InstanceOverride;
+import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.service.link.configs.DubboMetadata;
 import dev.pharos.server.service.link.configs.LocalConfigs;
@@ -14,7 +15,6 @@ import dev.pharos.server.service.link.side.OtherSide;
 import dev.pharos.server.service.link.side.RefusedException;
 import dev.pharos.server.service.link.side.Survey;
 import dev.pharos.server.service.link.side.ThisSide;
-import dev.pharos.server.spi.link.LinkProblem;
 import dev.pharos.server.spi.link.LinkProblem.Kind;
 import java.io.IOException;
 import java.util.HashSet;
@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The requests to the other side for one service: reading its list, and writing the copies there.
@@ -62,13 +61,10 @@ record ServiceExchange(
         if (isFirst && other.pushes()) {
             OtherSide.Pushed subscribed = other.subscribe(service.name);
             service.isProtectedThere = Optional.of(subscribed.isProtected());
-            usable =
-                    Optional.of(subscribed)
-                            .filter(
-                                    first ->
-                                            first.isReliable()
-                                                    && OtherSide.Counts.of(first.instances())
-                                                            .equals(service.counts));
+            if (subscribed.isReliable()
+                    && OtherSide.Counts.of(subscribed.instances()).equals(service.counts)) {
+                usable = Optional.of(subscribed);
+            }
         } else if (!isFirst && !needsRead) {
             if (pushed == null) {
                 return Optional.empty();
@@ -96,8 +92,7 @@ record ServiceExchange(
      * have been disabled instead of removed, so the link must then read the full list.
      */
     private boolean isComplete(OtherSide.Pushed pushed) {
-        Set<Instance.Address> addresses =
-                pushed.instances().stream().map(Instance::address).collect(Collectors.toSet());
+        Set<Instance.Address> addresses = CopyRules.addresses(pushed.instances());
         return pushed.isReliable()
                 && service.remote.listed().stream()
                         .allMatch(one -> addresses.contains(one.address()));
@@ -133,9 +128,7 @@ record ServiceExchange(
         service.editsThere.keepCopiesOf(wanted);
         // A change of an instance needs a leader. Without a leader, the edits wait.
         if (leads) {
-            service.editsThere.forward(
-                    (address, edit) ->
-                            LocalCopies.editOriginal(here, link, service.name, address, edit));
+            service.editsThere.forward(this::editOriginalHere);
             service.editsThere.restore(copy -> session.other.restore(service.name, copy));
             service.editsHere.forward(this::editOriginalThere);
         }
@@ -150,10 +143,7 @@ record ServiceExchange(
      */
     private Set<Instance.Address> findLeftovers(List<Instance> wanted, List<Instance> marked)
             throws IOException {
-        Set<Instance.Address> strays =
-                marked.stream()
-                        .map(Instance::address)
-                        .collect(Collectors.toCollection(HashSet::new));
+        Set<Instance.Address> strays = CopyRules.addresses(marked);
         wanted.forEach(one -> strays.remove(one.address()));
         if (!session.other.keepsMarks()) {
             return strays;
@@ -175,19 +165,26 @@ record ServiceExchange(
         return service.unmarked.observe(lasting, nowMillis, service.readMillis);
     }
 
+    /** Applies the edit of a copy on the other side to its original in this cluster. */
+    private void editOriginalHere(Instance.Address address, InstanceOverride edit)
+            throws RefusedException {
+        var command =
+                new AdjustOverride(
+                        service.name, address, edit.enabled(), edit.weight(), Optional.empty());
+        ThisSide.await(() -> here.instances().adjust(ThisSide.caller(link, ""), command));
+    }
+
     /** Reads the original first, because Nacos sets the weight and the enabled state together. */
     private void editOriginalThere(Instance.Address address, InstanceOverride edit)
             throws IOException {
-        Instance original =
-                CopyRules.originals(session.other.instances(service.name)).stream()
-                        .filter(one -> one.address().equals(address))
-                        .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new RefusedException(
-                                                new Phrase("the other side no longer lists it")));
-        session.other.edit(service.name, edit.applyTo(original));
-        service.needsRead.set(true);
+        for (Instance original : CopyRules.originals(session.other.instances(service.name))) {
+            if (original.address().equals(address)) {
+                session.other.edit(service.name, edit.applyTo(original));
+                service.needsRead.set(true);
+                return;
+            }
+        }
+        throw new RefusedException(new Phrase("the other side no longer lists it"));
     }
 
     /** Records the lasting differences between the sides that no other problem explains. */
@@ -207,16 +204,10 @@ record ServiceExchange(
                         || !link.scope().includes(service.name);
         Set<Instance.Address> differing = isExplained ? new HashSet<>() : calls.differing();
         differing.removeAll(refused);
+        long nowMillis = here.runtime().steadyMillis();
         service.differing =
-                service
-                        .differences
-                        .observe(differing, here.runtime().steadyMillis(), service.readMillis)
-                        .stream()
-                        .map(
-                                address ->
-                                        Kind.CALLS_DIFFER.at(
-                                                LinkProblem.nameOf(service.name, address),
-                                                calls.describe(address)))
+                service.differences.observe(differing, nowMillis, service.readMillis).stream()
+                        .map(one -> Kind.CALLS_DIFFER.at(service.name, one, calls.describe(one)))
                         .toList();
     }
 

@@ -14,6 +14,7 @@ import dev.pharos.server.service.link.configs.ConfigSync;
 import dev.pharos.server.service.link.configs.DetailCheck;
 import dev.pharos.server.service.link.configs.LocalConfigs;
 import dev.pharos.server.service.link.side.CopyRules;
+import dev.pharos.server.service.link.side.IoTask;
 import dev.pharos.server.service.link.side.LinkSession;
 import dev.pharos.server.service.link.side.OtherSide;
 import dev.pharos.server.service.link.side.Pace;
@@ -69,10 +70,6 @@ public final class MoveScan {
         private void add(Object item, boolean existsHere) {
             (existsHere ? different : missing).add(item.toString());
         }
-    }
-
-    private interface Check {
-        void run() throws IOException;
     }
 
     final Link link;
@@ -143,14 +140,11 @@ public final class MoveScan {
         List<Runnable> checks = new ArrayList<>();
         Set<ConfigKey> keys = new HashSet<>(details.map(DetailCheck::differing).orElse(Set.of()));
         for (Namespace namespace : survey.namespaces()) {
-            attempt(
+            attemptForServices(
                     () ->
                             other.services(namespace).keySet().stream()
                                     .filter(link.scope()::includes)
-                                    .forEach(service -> checks.add(() -> check(service))),
-                    Topic.APPLICATIONS,
-                    Topic.SERVICE_SETTINGS,
-                    Topic.PERSISTENT_INSTANCES);
+                                    .forEach(service -> checks.add(() -> check(service))));
             attempt(
                     () -> keys.addAll(list(namespace)),
                     Topic.APPLICATIONS,
@@ -173,19 +167,17 @@ public final class MoveScan {
 
     private Set<ConfigKey> list(Namespace namespace) throws IOException {
         Set<ConfigKey> keys = other.configs().md5s(namespace).keySet();
-        other.configs()
-                .unclear(namespace)
-                .forEach(
-                        (key, reason) ->
-                                found(Topic.CONFIGURATIONS).failure =
-                                        new Phrase("{name}: {reason}")
-                                                .with("name", key)
-                                                .with("reason", reason));
+        for (var unclear : other.configs().unclear(namespace).entrySet()) {
+            found(Topic.CONFIGURATIONS).failure =
+                    new Phrase("{name}: {reason}")
+                            .with("name", unclear.getKey())
+                            .with("reason", unclear.getValue());
+        }
         return keys;
     }
 
     /** Runs a check. If it fails, the given lines of the checklist stay open. */
-    private void attempt(Check check, Topic... topics) {
+    private void attempt(IoTask check, Topic... topics) {
         try {
             check.run();
         } catch (IOException | RuntimeException e) {
@@ -193,13 +185,14 @@ public final class MoveScan {
         }
     }
 
+    /** Runs a check that all lines about services and instances depend on. */
+    private void attemptForServices(IoTask check) {
+        attempt(check, Topic.APPLICATIONS, Topic.SERVICE_SETTINGS, Topic.PERSISTENT_INSTANCES);
+    }
+
     private void check(ServiceName service) {
         attempt(() -> clients.addAll(other.subscribers(service)), Topic.APPLICATIONS);
-        attempt(
-                () -> compare(service),
-                Topic.APPLICATIONS,
-                Topic.SERVICE_SETTINGS,
-                Topic.PERSISTENT_INSTANCES);
+        attemptForServices(() -> compare(service));
     }
 
     private void compare(ServiceName service) throws IOException {

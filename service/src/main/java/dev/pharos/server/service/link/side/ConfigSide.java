@@ -20,6 +20,11 @@ import java.util.TreeSet;
 public interface ConfigSide {
     /** The main version of a configuration. */
     record Version(ConfigContent content, ConfigMetadata metadata) {
+        /** Returns the md5 of the content, or an empty string if there is no version. */
+        public static String md5Of(Optional<Version> version) {
+            return version.map(one -> one.content().md5()).orElse("");
+        }
+
         /**
          * Returns the type, the description, the tags and the other fields that are set. The keys
          * are the parameters of a publish request.
@@ -46,18 +51,11 @@ public interface ConfigSide {
          * application and empty tags, because a server would otherwise keep the old values.
          */
         public Map<String, String> toParameters() {
-            Map<String, String> form =
-                    new TreeMap<>(
-                            Map.of(
-                                    "appName",
-                                    "",
-                                    "config_tags",
-                                    "",
-                                    "type",
-                                    content.type(),
-                                    "content",
-                                    content.text()));
-            form.putAll(details());
+            Map<String, String> form = details();
+            form.putIfAbsent("appName", "");
+            form.putIfAbsent("config_tags", "");
+            form.put("type", content.type());
+            form.put("content", content.text());
             if (!content.encryptedKey().isEmpty()) {
                 form.put("encryptedDataKey", content.encryptedKey());
             }

@@ -4,9 +4,13 @@ import dev.pharos.core.link.Link;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Decides which instances a link copies from one side to the other side. */
 public final class CopyRules {
@@ -38,6 +42,11 @@ public final class CopyRules {
         return instances.stream().filter(one -> !CopyMark.isCopy(one)).toList();
     }
 
+    /** Returns the addresses of these instances in a new set, which the caller may change. */
+    public static Set<Instance.Address> addresses(Collection<Instance> all) {
+        return all.stream().map(Instance::address).collect(Collectors.toCollection(HashSet::new));
+    }
+
     /** Returns whether applications have registered some of these instances. */
     public static boolean hasApplications(List<Instance> instances) {
         return instances.stream().anyMatch(one -> one.ephemeral() && !CopyMark.isCopy(one));
@@ -57,12 +66,9 @@ public final class CopyRules {
         }
         Map<Instance.Address, Instance> copies = new TreeMap<>();
         // Nacos can list an address twice. The healthy entry counts.
-        originals.forEach(
-                one ->
-                        copies.merge(
-                                one.address(),
-                                one,
-                                (first, second) -> first.healthy() ? first : second));
+        for (Instance one : originals) {
+            copies.merge(one.address(), one, (first, second) -> first.healthy() ? first : second);
+        }
         for (Instance listed : target) {
             copies.computeIfPresent(
                     listed.address(),

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.link.side;
 
+import dev.pharos.core.link.Link;
 import dev.pharos.core.link.LinkCommand;
 import dev.pharos.core.link.LinkView;
 import dev.pharos.server.service.OutcomeStages;
@@ -12,6 +13,10 @@ import java.util.Optional;
 public record LinkLog(SubjectMachine<?, LinkView> machine, CommandLog log) {
     public List<LinkView.Entry> entries() {
         return machine.view().entries().values();
+    }
+
+    public List<Link> links() {
+        return entries().stream().map(LinkView.Entry::link).toList();
     }
 
     public Optional<LinkView.Entry> find(String name) {

@@ -1,0 +1,8 @@
+package dev.pharos.server.service.link.side;
+
+import java.io.IOException;
+
+/** A blocking step of a link or an import, whose caller records a failure and continues. */
+public interface IoTask {
+    void run() throws IOException;
+}
