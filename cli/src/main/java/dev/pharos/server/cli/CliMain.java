@@ -125,11 +125,8 @@ public final class CliMain implements LanguageChoice {
     public static int run(Language language, PrintWriter out, PrintWriter err, String... words) {
         if (words.length > 0 && words[0].equals("help")) {
             Stream<String> command = Stream.of(words).skip(1).filter(word -> !word.startsWith("-"));
-            return run(
-                    language,
-                    out,
-                    err,
-                    Stream.concat(command, Stream.of("--help")).toArray(String[]::new));
+            String[] withHelp = Stream.concat(command, Stream.of("--help")).toArray(String[]::new);
+            return run(language, out, err, withHelp);
         }
         return commandLine(language, words.length == 0 ? "" : words[0])
                 .setOut(out)

@@ -237,11 +237,7 @@ public final class EncryptionCli {
 
     private static Encryption begin(NodeCommand command, String method, Map<String, String> form)
             throws IOException {
-        return command.ops()
-                .change(method, PATH, form, STATUS)
-                .object("data")
-                .orElseThrow()
-                .as(Encryption.class);
+        return command.ops().call(method, PATH, form, STATUS).as(Encryption.class);
     }
 
     private static Phrase step(Encryption status) {

@@ -50,9 +50,7 @@ public final class LoginReportCli implements Callable<Integer> {
         OpsClient ops = command.ops();
         JsonObject answer =
                 clears
-                        ? ops.change("DELETE", PATH, Map.of(), "login-report")
-                                .object("data")
-                                .orElseThrow()
+                        ? ops.call("DELETE", PATH, Map.of(), "login-report")
                         : ops.read(PATH, Map.of());
         Combined report = answer.as(Combined.class);
         command.result(json -> json.members(answer));

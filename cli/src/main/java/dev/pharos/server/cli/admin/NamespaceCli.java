@@ -3,7 +3,6 @@ package dev.pharos.server.cli.admin;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.review.ProtectionEndpoints.ProtectionStatus;
 import dev.pharos.server.cli.change.StoredConfigs;
@@ -39,6 +38,7 @@ import picocli.CommandLine.Parameters;
 public final class NamespaceCli {
     private static final String PROTECTION = "/namespace/protection";
 
+    private static final String SYNTAX_CHECK = "/namespace/syntax-check";
     private static final String ID = "The ID of the namespace.";
     private static final Phrase NO = new Phrase("no");
     private static final List<Phrase> COLORS =
@@ -65,11 +65,10 @@ public final class NamespaceCli {
         Set<String> ids = new TreeSet<>(created.keySet());
         ids.addAll(protections.keySet());
         ids.addAll(checked);
-        JsonObject none = Json.parse("{}");
         List<Row> rows = new ArrayList<>();
 
         for (String id : ids) {
-            JsonObject one = created.getOrDefault(id, none);
+            JsonObject one = created.getOrDefault(id, JsonObject.EMPTY);
             Optional<ProtectionStatus> protection = Optional.ofNullable(protections.get(id));
             rows.add(
                     new Row(
@@ -86,7 +85,7 @@ public final class NamespaceCli {
                 .column(
                         new Phrase("NAME"),
                         row ->
-                                created.getOrDefault(row.namespaceId(), none)
+                                created.getOrDefault(row.namespaceId(), JsonObject.EMPTY)
                                         .text("namespaceShowName", "-"))
                 .column(
                         new Phrase("CONFIGS"),
@@ -219,12 +218,7 @@ public final class NamespaceCli {
             @Parameters(paramLabel = "ID", description = ID) String id)
             throws IOException {
         String method = isOff ? "DELETE" : "PUT";
-        command.ops()
-                .change(
-                        method,
-                        "/namespace/syntax-check",
-                        Map.of("namespaceId", id),
-                        "namespace list");
+        command.ops().change(method, SYNTAX_CHECK, Map.of("namespaceId", id), "namespace list");
         command.line(
                 isOff
                         ? new Phrase("{namespace} no longer checks the syntax of direct writes")

@@ -52,12 +52,7 @@ public final class TokenCli {
             throws IOException {
         Map<String, String> form =
                 Map.of("name", name, "roles", String.join(",", roles), "expires", expires);
-        JsonObject token =
-                command.ops()
-                        .forAccounts()
-                        .change("POST", PATH, form, "token list")
-                        .object("data")
-                        .orElseThrow();
+        JsonObject token = command.ops().forAccounts().call("POST", PATH, form, "token list");
         for (String role : token.texts("rolesWithoutPermissions")) {
             command.note(
                     new Phrase(

@@ -69,12 +69,7 @@ public final class UserCli {
 
         void print(OutputFormat format, String name, String password) {
             format.result(
-                    json -> {
-                        json.text("username", name);
-                        if (!isRead) {
-                            json.text("password", password);
-                        }
-                    });
+                    json -> json.text("username", name).text("password", isRead ? null : password));
             format.line(
                     isRead
                             ? new Phrase("user {name}").with("name", name)

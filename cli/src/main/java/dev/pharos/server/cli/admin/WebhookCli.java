@@ -94,18 +94,13 @@ public final class WebhookCli {
             BufferedReader in =
                     new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             Map<String, String> form = new TreeMap<>(Map.of("name", name));
-            Forms.putIfGiven(
-                    form,
-                    "url",
-                    "-".equals(url)
-                            ? line(in, new Phrase("there is no URL in standard input"))
-                            : url);
-            Forms.putIfGiven(
-                    form,
-                    "secret",
-                    readsSecret
-                            ? line(in, new Phrase("there is no secret in standard input"))
-                            : null);
+            Forms.putIfGiven(form, "url", url);
+            if ("-".equals(url)) {
+                form.put("url", line(in, new Phrase("there is no URL in standard input")));
+            }
+            if (readsSecret) {
+                form.put("secret", line(in, new Phrase("there is no secret in standard input")));
+            }
             Forms.putIfGiven(form, "format", format);
             Forms.putIfGiven(form, "events", events);
             Forms.putIfGiven(form, "namespaces", namespaces);

@@ -68,12 +68,8 @@ public record DeliveryWait(
      * given md5.
      */
     public static DeliveryWait ofConfig(OpsClient ops, ConfigKey key, String md5) {
-        return new DeliveryWait(
-                ops,
-                "/config/delivery",
-                OpsClient.parameters(key),
-                () -> replaced(ops, key.namespace(), Map.of(key, md5)),
-                true);
+        Replacement newer = () -> replaced(ops, key.namespace(), Map.of(key, md5));
+        return new DeliveryWait(ops, "/config/delivery", OpsClient.parameters(key), newer, true);
     }
 
     /**

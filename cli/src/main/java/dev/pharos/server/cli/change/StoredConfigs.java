@@ -9,6 +9,7 @@ import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.remote.link.RemoteConfigs;
 import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
@@ -28,7 +29,7 @@ public record StoredConfigs(OpsClient ops) {
 
     /** Returns the content of a configuration; empty if there is none. */
     public Optional<ConfigContent> find(ConfigKey key) throws IOException {
-        return detail(parameters(key, Map.of())).map(StoredConfigs::content);
+        return detail(parameters(key, Map.of())).map(RemoteConfigs::content);
     }
 
     /** Returns the text of a configuration, or an empty string if it does not exist. */
@@ -106,7 +107,7 @@ public record StoredConfigs(OpsClient ops) {
                 if (Namespace.of(one.text("tenant", "")).equals(namespace)) {
                     all.put(
                             new ConfigKey(namespace, one.text("group", ""), one.text("dataId", "")),
-                            content(one));
+                            RemoteConfigs.content(one));
                 }
             }
             progress.show(all.size(), total);
@@ -169,10 +170,5 @@ public record StoredConfigs(OpsClient ops) {
                         .with(
                                 "create",
                                 ops.command("namespace create " + Words.quoted(namespace.id()))));
-    }
-
-    private static ConfigContent content(JsonObject one) {
-        return ConfigContent.of(
-                one.text("content", ""), one.text("type", ""), one.text("encryptedDataKey", ""));
     }
 }

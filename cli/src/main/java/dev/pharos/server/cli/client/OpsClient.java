@@ -136,6 +136,12 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
         return send(method, path, hasBody ? Map.of() : form, Forms.TYPE, body, check);
     }
 
+    /** Works like {@link #change}, but returns the {@code data} object of the answer. */
+    public JsonObject call(String method, String path, Map<String, String> form, String check)
+            throws IOException {
+        return change(method, path, form, check).object("data").orElseThrow();
+    }
+
     /** Returns whether the user needs the approval of a second user to write in a namespace. */
     public boolean needsApproval(Namespace namespace) throws IOException {
         return protections().stream()

@@ -10,6 +10,7 @@ import dev.pharos.server.cli.change.RequestText;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.Progress;
+import dev.pharos.server.service.config.ConfigName;
 import dev.pharos.server.service.config.search.ConfigPair;
 import dev.pharos.server.service.config.search.ConfigPair.ComparedConfig;
 import dev.pharos.server.spi.PhrasedException;
@@ -132,13 +133,11 @@ final class ConfigPromoteCli implements Callable<Integer> {
                                 .with("namespace", namespaces.from().id()));
             }
             if (found.size() > 1) {
+                List<ConfigName> candidates = found.stream().map(ConfigPair::name).toList();
                 throw new PhrasedException(
                         new Phrase("{name} is in several groups (expected: one of {names})")
                                 .with("name", name)
-                                .with(
-                                        "names",
-                                        Phrase.list(
-                                                found.stream().map(ConfigPair::name).toList())));
+                                .with("names", Phrase.list(candidates)));
             }
             chosen.put(found.getFirst().name().toString(), found.getFirst());
         }

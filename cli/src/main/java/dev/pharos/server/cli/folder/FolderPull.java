@@ -100,17 +100,14 @@ public record FolderPull(
         FolderIndex index = FolderIndex.of(folder.namespace());
         Map<ConfigKey, Path> files = new TreeMap<>(folder.files());
         files.putAll(missing);
+        FolderIndex old = folder.index();
         files.forEach(
                 (key, file) -> {
                     ConfigContent content = stored.get(key);
                     if (content != null) {
                         index.add(key, content.type(), !content.encryptedKey().isEmpty(), file);
                     } else if (!removesStale) {
-                        index.add(
-                                key,
-                                folder.index().typeOfNew(key),
-                                folder.index().isEncrypted(key),
-                                file);
+                        index.add(key, old.typeOfNew(key), old.isEncrypted(key), file);
                     }
                 });
         return index;

@@ -81,9 +81,8 @@ record AccountImporter(NodeClient node, boolean overwrites, ImportReport report)
                                     .text("data", ""));
         }
         if (result == ImportResult.KEPT) {
-            report.add(
+            report.kept(
                     Kind.USERS,
-                    result,
                     label(user),
                     new Phrase(
                             "exists on this node with a different password, or with single"
@@ -145,9 +144,8 @@ record AccountImporter(NodeClient node, boolean overwrites, ImportReport report)
             Kind kind, Phrase label, boolean isForeign, String path, Map<String, String> form)
             throws IOException {
         if (isForeign) {
-            report.add(
+            report.kept(
                     kind,
-                    ImportResult.KEPT,
                     label,
                     new Phrase(
                             "further users have this role on this node, so the rights of both roles"

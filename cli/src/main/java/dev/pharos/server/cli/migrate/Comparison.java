@@ -13,9 +13,9 @@ import dev.pharos.server.remote.link.RemoteConfigs;
 import dev.pharos.server.remote.link.RemoteReader;
 import dev.pharos.server.service.link.configs.ConfigComparison;
 import dev.pharos.server.service.link.side.ConfigSide;
+import dev.pharos.server.service.link.side.ConfigSide.Version;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -102,17 +102,18 @@ public final class Comparison {
             return;
         }
         ConfigComparison both = ConfigComparison.of(here, there, key);
-        String own = md5(both.here());
+        String own = Version.md5Of(both.here());
+        String other = Version.md5Of(both.there());
         if (!both.grayFailure().isEmpty()) {
             grayFailure = both.grayFailure();
         }
         if (!both.hasSameContent()) {
-            add(key, Part.CONTENT, md5(both.there()), own);
-        } else if (own.equals(md5(both.there()))) {
+            add(key, Part.CONTENT, other, own);
+        } else if (own.equals(other)) {
             compareServed(both, own);
         }
         if (both.hasSameContent() && !both.hasSameDetails()) {
-            add(key, Part.DETAILS, md5(both.there()), own);
+            add(key, Part.DETAILS, other, own);
         }
         if (!both.hasSameGrays()) {
             add(key, Part.GRAY, md5(both.graysThere()), md5(both.graysHere()));
@@ -135,10 +136,6 @@ public final class Comparison {
 
     private void add(ConfigKey key, Part part, String other, String own) {
         differences.add(new Difference(key, part, other, own));
-    }
-
-    private static String md5(Optional<ConfigSide.Version> version) {
-        return version.map(one -> one.content().md5()).orElse("");
     }
 
     private static String md5(List<ConfigSide.Gray> grays) {

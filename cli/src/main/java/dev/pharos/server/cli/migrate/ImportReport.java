@@ -7,6 +7,7 @@ import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.Listing;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.service.link.side.IoTask;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -52,10 +53,6 @@ public final class ImportReport {
         }
     }
 
-    interface Step {
-        void run() throws IOException;
-    }
-
     private final List<Kind> kinds;
     private final Map<Count, Integer> counts = new HashMap<>();
     private final SortedMap<Phrase, Phrase> open =
@@ -71,7 +68,7 @@ public final class ImportReport {
      * Runs one step of an import. If a server refuses the step, this method records the failure,
      * and the import continues.
      */
-    void guard(Kind kind, Phrase name, Step step) throws IOException {
+    void guard(Kind kind, Phrase name, IoTask step) throws IOException {
         try {
             step.run();
         } catch (NodeClient.UnreachableException e) {
@@ -89,6 +86,11 @@ public final class ImportReport {
     synchronized void add(Kind kind, ImportResult result, Phrase name, Phrase reason) {
         add(kind, result);
         open.put(name, reason);
+    }
+
+    /** Records an object that was not imported, because the node keeps its own version. */
+    void kept(Kind kind, Phrase name, Phrase reason) {
+        add(kind, ImportResult.KEPT, name, reason);
     }
 
     /** Counts an object that was written, as updated if the node had it before. */

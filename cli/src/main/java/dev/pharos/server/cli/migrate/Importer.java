@@ -19,6 +19,7 @@ import dev.pharos.server.remote.link.RemoteReader;
 import dev.pharos.server.service.link.configs.ConfigComparison;
 import dev.pharos.server.service.link.side.ConfigSide.Gray;
 import dev.pharos.server.service.link.side.ConfigSide.Version;
+import dev.pharos.server.service.link.side.IoTask;
 import dev.pharos.server.service.link.side.RefusedException;
 import java.io.IOException;
 import java.util.HashMap;
@@ -117,7 +118,7 @@ record Importer(
     }
 
     /** Runs a step if its kind is selected. */
-    private void guard(Kind kind, Phrase name, ImportReport.Step step) throws IOException {
+    private void guard(Kind kind, Phrase name, IoTask step) throws IOException {
         if (includes(kind)) {
             report.guard(kind, name, step);
         }
@@ -158,9 +159,8 @@ record Importer(
             expectTrue(node.put(NAMESPACES, form));
             report.add(Kind.NAMESPACES, ImportResult.UPDATED);
         } else {
-            report.add(
+            report.kept(
                     Kind.NAMESPACES,
-                    ImportResult.KEPT,
                     NAMESPACE.with("id", id),
                     new Phrase("has a different name or description on this node"));
         }
@@ -198,7 +198,7 @@ record Importer(
             return;
         }
         if (present.isPresent() && !mayReplace(present.get().author())) {
-            report.add(Kind.CONFIGURATIONS, ImportResult.KEPT, Phrase.of(key), CHANGED_HERE);
+            report.kept(Kind.CONFIGURATIONS, Phrase.of(key), CHANGED_HERE);
             return;
         }
         Map<String, String> form = publication(key, wanted.get().toParameters());
@@ -207,9 +207,8 @@ record Importer(
                         .orElse(Map.of("If-None-Match", "*"));
         NodeClient.Response response = node.send(StoredConfigs.CONFIGS, condition, form);
         if (response.status() == HTTP_CONFLICT) {
-            report.add(
+            report.kept(
                     Kind.CONFIGURATIONS,
-                    ImportResult.KEPT,
                     Phrase.of(key),
                     new Phrase("was changed on this node during the import"));
             return;
@@ -261,9 +260,8 @@ record Importer(
             return;
         }
         if (present.isPresent() && !mayReplace(present.get().author())) {
-            report.add(
+            report.kept(
                     Kind.GRAY_RELEASES,
-                    ImportResult.KEPT,
                     new Phrase("{configuration} ({rule})")
                             .with("configuration", key)
                             .with("rule", wanted.rule().name()),

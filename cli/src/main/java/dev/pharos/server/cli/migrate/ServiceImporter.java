@@ -67,7 +67,7 @@ record ServiceImporter(
             return;
         }
         if (present.filter(StoredService::hasSettings).isPresent() && !selection.overwrites()) {
-            report.add(Kind.SERVICES, ImportResult.KEPT, label(), OTHER_SETTINGS);
+            report.kept(Kind.SERVICES, label(), OTHER_SETTINGS);
             return;
         }
         ServiceDefinition settings = wanted.settings();
@@ -105,7 +105,7 @@ record ServiceImporter(
         if (present.filter(one -> StoredService.isSame(one, wanted)).isPresent()) {
             report.add(Kind.INSTANCES, ImportResult.UNCHANGED);
         } else if (present.isPresent() && !selection.overwrites()) {
-            report.add(Kind.INSTANCES, ImportResult.KEPT, label, OTHER_SETTINGS);
+            report.kept(Kind.INSTANCES, label, OTHER_SETTINGS);
         } else {
             Map<String, String> form = form(wanted.metadata());
             form.put("clusterName", wanted.cluster());

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.DataFolderOption;
 import dev.pharos.server.cli.options.NodeCommand;
@@ -160,7 +161,7 @@ public final class ClusterCli {
         String secret = secret(dataFolderOption.path());
         boolean made = secret.isBlank();
         if (made) {
-            secret = ClusterSecretFile.random();
+            secret = Secrets.random();
         }
         String line = SettingKeys.CLUSTER_SECRET + "=" + secret;
         format.result(json -> json.text("line", line).flag("made", made));

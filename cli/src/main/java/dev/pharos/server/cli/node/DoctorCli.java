@@ -4,6 +4,7 @@ import dev.pharos.core.model.Language;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.GrpcProbe;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
@@ -122,11 +123,11 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
         }
         List<ReportedFinding> findings =
                 server.isPresent() ? ofServer(server.get()) : ofFolder(start.dataOfStart());
+        List<JsonObject> shown = findings.stream().map(ReportedFinding::json).toList();
         format.result(
                 json ->
                         json.flag("running", isRunning)
-                                .objects(
-                                        "findings", findings, (to, one) -> to.members(one.json())));
+                                .objects("findings", shown, JsonWriter::members));
         if (findings.isEmpty()) {
             format.line(NONE);
         } else if (!format.json()) {
@@ -194,11 +195,8 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
         }
         // NodeClient wraps each failure in an exception with advice for the user. Show that advice
         // only for TLS failures. For the rest, show only the wrapped exception.
-        return FindingKind.HTTP_BROKEN
-                .at(place)
-                .with(
-                        "reason",
-                        GrpcProbe.describe(cause instanceof SSLException ? failure : cause));
+        Phrase reason = GrpcProbe.describe(cause instanceof SSLException ? failure : cause);
+        return FindingKind.HTTP_BROKEN.at(place).with("reason", reason);
     }
 
     private List<ReportedFinding> ofFolder(Path folder) throws IOException, InterruptedException {
@@ -263,7 +261,7 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
     private static Optional<Finding> unexplained(
             JsonObject health, String place, String component, FindingKind kind) {
         List<ReportedFinding> findings = ReportedFinding.in(health);
-        return ReportedFinding.details(health, component)
+        return Optional.of(ReportedFinding.details(health, component))
                 .filter(details -> details.has("cause"))
                 .map(details -> details.phrase("cause"))
                 .filter(cause -> findings.stream().noneMatch(one -> explains(one, health, cause)))

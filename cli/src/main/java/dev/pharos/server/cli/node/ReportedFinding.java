@@ -13,7 +13,6 @@ import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.spi.finding.Impact;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,30 +28,27 @@ record ReportedFinding(JsonObject json) {
 
     /** Returns the findings in a node's health report. */
     static List<ReportedFinding> in(JsonObject health) {
-        return details(health, "findings")
-                .map(details -> details.objects("findings"))
-                .orElse(List.of())
-                .stream()
+        return details(health, "findings").objects("findings").stream()
                 .map(ReportedFinding::new)
                 .toList();
     }
 
     /** Returns the address by which the findings of a health report name the reporting node. */
     static String nodeOf(JsonObject health) {
-        return details(health, "findings").flatMap(details -> details.text("node")).orElse("");
+        return details(health, "findings").text("node", "");
     }
 
     /** Returns the nodes whose findings are missing from a health report, although they are up. */
     static List<String> notSharing(JsonObject health) {
-        return details(health, "findings")
-                .map(details -> details.texts("notSharing"))
-                .orElse(List.of());
+        return details(health, "findings").texts("notSharing");
     }
 
-    static Optional<JsonObject> details(JsonObject health, String component) {
+    /** Returns the details of one component of a health report, or an empty object. */
+    static JsonObject details(JsonObject health, String component) {
         return health.object("components")
                 .flatMap(parts -> parts.object(component))
-                .flatMap(part -> part.object("details"));
+                .flatMap(part -> part.object("details"))
+                .orElse(JsonObject.EMPTY);
     }
 
     /** Converts the findings that a command has made itself. */

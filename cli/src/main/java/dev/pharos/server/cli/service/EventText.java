@@ -46,14 +46,11 @@ final class EventText {
             case "CONNECTION_ENDED" ->
                     new Phrase("the connection {id} has ended")
                             .with("id", reason.text("connection", ""));
-            case "NODE_OUT_OF_REACH" ->
-                    new Phrase("the node of its client is unreachable")
-                            .plus(
-                                    part(
-                                            new Phrase(": "),
-                                            Phrase.join(
-                                                    reason.texts("nodes"),
-                                                    Phrase.inContext("between nodes", " or "))));
+            case "NODE_OUT_OF_REACH" -> {
+                Phrase or = Phrase.inContext("between nodes", " or ");
+                yield new Phrase("the node of its client is unreachable")
+                        .plus(part(new Phrase(": "), Phrase.join(reason.texts("nodes"), or)));
+            }
             case "CHECK" -> new Phrase("health check: {result}").with("result", check(reason));
             case "CAUGHT_UP" ->
                     new Phrase("learned from the node {node}; it may have happened earlier")
@@ -77,21 +74,15 @@ final class EventText {
     }
 
     private static Phrase request(JsonObject reason) {
+        Phrase user = BuiltInUsers.describe(reason.text("user", ""));
+        Phrase app = BuiltInUsers.describe(reason.text("app", ""));
+        String connection = reason.text("connection", "");
         return new Phrase("a request from {ip}")
                 .with("ip", reason.text("ip", ""))
-                .plus(
-                        part(
-                                Phrase.inContext("event", ", user "),
-                                BuiltInUsers.describe(reason.text("user", ""))))
-                .plus(
-                        part(
-                                Phrase.inContext("event", ", application "),
-                                BuiltInUsers.describe(reason.text("app", ""))))
+                .plus(part(Phrase.inContext("event", ", user "), user))
+                .plus(part(Phrase.inContext("event", ", application "), app))
                 .plus(part(Phrase.inContext("event", ", client "), reason.text("agent", "")))
-                .plus(
-                        part(
-                                Phrase.inContext("event", ", connection "),
-                                reason.text("connection", "")));
+                .plus(part(Phrase.inContext("event", ", connection "), connection));
     }
 
     private static Phrase check(JsonObject reason) {
