@@ -101,21 +101,16 @@ record Banner(
             return new Phrase("  serves  no client (node-removed): {reason}\n")
                     .with("reason", removed.get().phrase());
         }
+        Phrase unready = new Phrase("  warning this node is not ready: {reason}\n");
         return readiness
                 .unreadyReason()
-                .map(
-                        fault ->
-                                new Phrase("  warning this node is not ready: {reason}\n")
-                                        .with("reason", fault.phrase()))
+                .map(fault -> unready.with("reason", fault.phrase()))
                 .orElse(Phrase.EMPTY);
     }
 
     private Phrase peers() {
-        return peer.map(
-                        self ->
-                                new Phrase("  peers   {port}, as node {id}\n")
-                                        .with("port", self.peerPort())
-                                        .with("id", self.id()))
+        Phrase line = new Phrase("  peers   {port}, as node {id}\n");
+        return peer.map(self -> line.with("port", self.peerPort()).with("id", self.id()))
                 .orElse(Phrase.EMPTY);
     }
 }

@@ -183,13 +183,10 @@ public final class Main {
                     Optional.of(TerminalLanguage.textForScripts(firstLogin(password)));
             case FirstAdmin.Result.LeftToLastStart _ ->
                     Optional.of(TerminalLanguage.text(LOGIN_OF_LAST_START));
-            case FirstAdmin.Result.TimedOut(Phrase reason) ->
-                    Optional.of(
-                            LogText.escape(
-                                    TerminalLanguage.text(
-                                            LOGIN_LATER
-                                                    .with("reason", reason)
-                                                    .with("command", RESET))));
+            case FirstAdmin.Result.TimedOut(Phrase reason) -> {
+                Phrase later = LOGIN_LATER.with("reason", reason).with("command", RESET);
+                yield Optional.of(LogText.escape(TerminalLanguage.text(later)));
+            }
             case FirstAdmin.Result.NotNeeded _ -> Optional.empty();
         };
     }

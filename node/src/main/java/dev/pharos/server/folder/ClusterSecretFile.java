@@ -3,13 +3,12 @@ package dev.pharos.server.folder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /**
@@ -18,14 +17,6 @@ import java.util.Optional;
  */
 public record ClusterSecretFile(Path folder) {
     private static final String NAME = "cluster-secret";
-    private static final int BYTES = 24;
-
-    /** Returns a new random secret in hex, without storing it. */
-    public static String random() {
-        byte[] bytes = new byte[BYTES];
-        new SecureRandom().nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
-    }
 
     /**
      * Returns the stored secret, or empty if this node has not generated a secret.
@@ -59,7 +50,7 @@ public record ClusterSecretFile(Path folder) {
         if (before.isPresent()) {
             return before.get();
         }
-        String secret = random();
+        String secret = Secrets.random();
         AtomicFile.writeSecret(folder, NAME, secret);
         return secret;
     }

@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.diagnosis.LockOwner;
 import dev.pharos.server.diagnosis.PortOwner;
 import dev.pharos.server.files.AtomicFile;
@@ -289,7 +290,7 @@ public final class DataFolder implements AutoCloseable {
      * who can read the token file is trusted. The token is valid until the next start.
      */
     public String makeOperatorToken() throws IOException {
-        String token = ClusterSecretFile.random();
+        String token = Secrets.random();
         AtomicFile.writeSecret(path, OPERATOR_TOKEN, token);
         return token;
     }

@@ -95,14 +95,11 @@ public final class DiskCheck {
                         || speed.hasSeenSlowWrites()
                         || all.stream().anyMatch(one -> one.kind() != FindingKind.DISK_NEARLY_FULL);
         if (!isExplained) {
+            Phrase place = new Phrase("this node");
             refusal.get()
                     .filter(_ -> !isOnlyCatchingUp())
-                    .ifPresent(
-                            fault ->
-                                    all.add(
-                                            FindingKind.WRITES_REFUSED
-                                                    .at(new Phrase("this node"))
-                                                    .with("reason", fault.phrase())));
+                    .map(one -> FindingKind.WRITES_REFUSED.at(place).with("reason", one.phrase()))
+                    .ifPresent(all::add);
         }
         slowWrite.ifPresent(
                 write ->

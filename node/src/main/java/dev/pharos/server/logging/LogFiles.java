@@ -59,8 +59,10 @@ public final class LogFiles implements AutoCloseable {
             throw new AccessDeniedException(folder.toString());
         }
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-        context.getLogger(Logger.ROOT_LOGGER_NAME)
-                .addAppender(async(context, topics(context, folder)));
+        TopicAppender topics =
+                new TopicAppender(context, name -> file(context, folder, name, LINE));
+        topics.start();
+        context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(async(context, topics));
         context.putProperty(FOLDER, folder.toString());
         return new LogFiles(context);
     }
@@ -73,13 +75,6 @@ public final class LogFiles implements AutoCloseable {
                 .map(LogRateLimiter.class::cast)
                 .forEach(LogRateLimiter::reportAll);
         context.stop();
-    }
-
-    private static TopicAppender topics(LoggerContext context, Path folder) {
-        TopicAppender topics =
-                new TopicAppender(context, name -> file(context, folder, name, LINE));
-        topics.start();
-        return topics;
     }
 
     /**

@@ -76,12 +76,8 @@ public final class TranslatedWarnings extends LayoutBase<ILoggingEvent> {
 
     private Optional<Phrase> pointToLogFile(ILoggingEvent event) {
         String file = TopicAppender.fileOf(event.getLoggerName()) + ".log";
+        Phrase pointer = new Phrase("the log has a new warning (WARN) in English, see {file}");
         return Optional.ofNullable(getContext().getProperty(LogFiles.FOLDER))
-                .map(
-                        folder ->
-                                new Phrase(
-                                                "the log has a new warning (WARN) in English, see"
-                                                        + " {file}")
-                                        .with("file", Path.of(folder, file)));
+                .map(folder -> pointer.with("file", Path.of(folder, file)));
     }
 }

@@ -18,8 +18,6 @@ import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenClaimsVerifier;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.finding.FindingKind;
-import dev.pharos.server.spi.login.IdentityProvider;
 import dev.pharos.server.spi.login.SignInException;
 import java.text.ParseException;
 import java.util.Optional;
@@ -93,18 +91,12 @@ record JwtChecks(
                     .verify(claims, null);
             return claims;
         } catch (BadJWTException e) {
-            long seconds =
-                    claims.getIssueTime() == null
-                            ? 0
-                            : Math.abs(
-                                    claims.getIssueTime().toInstant().getEpochSecond()
-                                            - runtime.millis() / 1000);
-            throw seconds >= OidcSettings.SKEW_SECONDS
-                    ? http.report(
-                            FindingKind.SSO_CLOCK
-                                    .at(IdentityProvider.PLACE)
-                                    .with("seconds", seconds))
-                    : wrongClaims(e);
+            if (claims.getIssueTime() == null) {
+                throw wrongClaims(e);
+            }
+            long issuedSeconds = claims.getIssueTime().toInstant().getEpochSecond();
+            long seconds = Math.abs(issuedSeconds - runtime.millis() / 1000);
+            throw seconds >= OidcSettings.SKEW_SECONDS ? http.wrongClock(seconds) : wrongClaims(e);
         }
     }
 

@@ -128,15 +128,10 @@ final class ProviderDiscovery {
         OIDCProviderMetadata metadata = loadMetadata();
         JWKSet keys = loadKeys(metadata.getJWKSetURI());
         http.withdraw(FindingKind.SSO_UNREACHABLE);
-        int version =
-                last.map(
-                                old ->
-                                        old.keysVersion()
-                                                + (keys.getKeys().containsAll(old.keys().getKeys())
-                                                        ? 0
-                                                        : 1))
-                        .orElse(0);
-        return new Published(metadata, keys, version);
+        boolean hasWithdrawnKey =
+                last.filter(old -> !keys.getKeys().containsAll(old.keys().getKeys())).isPresent();
+        int version = last.map(Published::keysVersion).orElse(0);
+        return new Published(metadata, keys, hasWithdrawnKey ? version + 1 : version);
     }
 
     private OIDCProviderMetadata loadMetadata() throws SignInException {
@@ -220,17 +215,10 @@ final class ProviderDiscovery {
             return;
         }
         try {
-            long seconds =
-                    Math.abs(
-                            ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME)
-                                            .toEpochSecond()
-                                    - runtime.millis() / 1000);
+            ZonedDateTime sent = ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME);
+            long seconds = Math.abs(sent.toEpochSecond() - runtime.millis() / 1000);
             if (seconds > OidcSettings.SKEW_SECONDS) {
-                var _ =
-                        http.report(
-                                FindingKind.SSO_CLOCK
-                                        .at(IdentityProvider.PLACE)
-                                        .with("seconds", seconds));
+                var _ = http.wrongClock(seconds);
             } else {
                 http.withdraw(FindingKind.SSO_CLOCK);
             }

@@ -145,6 +145,11 @@ final class ProviderHttp {
                         .with("reason", reason));
     }
 
+    /** Reports that the clocks of the provider and this node differ by this many seconds. */
+    SignInException wrongClock(long seconds) {
+        return report(FindingKind.SSO_CLOCK.at(IdentityProvider.PLACE).with("seconds", seconds));
+    }
+
     /** Reports a finding, and returns the exception that explains it to the caller. */
     SignInException report(Findings.Finding finding) {
         findings.report(finding);

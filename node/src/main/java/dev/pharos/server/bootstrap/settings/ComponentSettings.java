@@ -110,8 +110,8 @@ public record ComponentSettings(Settings settings) {
     public HttpLimits http() {
         return new HttpLimits(
                 new HttpLimits.Sizes(
-                        bytes(settings.of(SettingKeys.HTTP_HEAD_MAX)),
-                        bytes(settings.of(SettingKeys.HTTP_BODY_MAX)),
+                        bytes(SettingKeys.HTTP_HEAD_MAX),
+                        bytes(SettingKeys.HTTP_BODY_MAX),
                         inboundMax(SettingKeys.HTTP_INBOUND_MAX, SettingKeys.HTTP_BODY_MAX),
                         memory(SettingKeys.HTTP_UNREAD_MAX)),
                 new HttpLimits.Timeouts(
@@ -141,10 +141,10 @@ public record ComponentSettings(Settings settings) {
     public GrpcLimits grpc() {
         return new GrpcLimits(
                 new GrpcLimits.InboundLimits(
-                        bytes(settings.of(SettingKeys.GRPC_MESSAGE_MAX)),
+                        bytes(SettingKeys.GRPC_MESSAGE_MAX),
                         settings.of(SettingKeys.GRPC_CALLS_MAX),
                         settings.of(SettingKeys.GRPC_RESETS_MAX),
-                        bytes(settings.of(SettingKeys.GRPC_SETUP_MAX)),
+                        bytes(SettingKeys.GRPC_SETUP_MAX),
                         settings.of(SettingKeys.GRPC_PING_INTERVAL_MIN),
                         inboundMax(SettingKeys.GRPC_INBOUND_MAX, SettingKeys.GRPC_MESSAGE_MAX),
                         settings.of(SettingKeys.GRPC_MESSAGE_TIMEOUT)),
@@ -167,8 +167,7 @@ public record ComponentSettings(Settings settings) {
     }
 
     public ConfigValidator configValidator() {
-        return new ConfigValidator(
-                bytes(settings.of(SettingKeys.CONTENT_MAX)), grpc().clientsTakeBytes());
+        return new ConfigValidator(bytes(SettingKeys.CONTENT_MAX), grpc().clientsTakeBytes());
     }
 
     public RetentionJob.Retention retention() {
@@ -300,7 +299,7 @@ public record ComponentSettings(Settings settings) {
      * Converts the value of a size setting to an int. The allowed range of each such setting
      * guarantees that the value fits.
      */
-    private static int bytes(long size) {
-        return Math.toIntExact(size);
+    private int bytes(SettingKey<Long> size) {
+        return Math.toIntExact(settings.of(size));
     }
 }

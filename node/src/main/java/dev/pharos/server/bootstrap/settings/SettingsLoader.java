@@ -152,14 +152,11 @@ public record SettingsLoader(Arguments.Start start, Path home) {
         String service = environment.getOrDefault("SERVICE_NAME", "");
         String namespace = environment.getOrDefault("POD_NAMESPACE", "");
         String domain = environment.getOrDefault("DOMAIN_NAME", "");
-        return service.isBlank() || namespace.isBlank()
-                ? Optional.empty()
-                : Optional.of(
-                        "%s.%s.svc.%s"
-                                .formatted(
-                                        service,
-                                        namespace,
-                                        domain.isBlank() ? "cluster.local" : domain));
+        if (service.isBlank() || namespace.isBlank()) {
+            return Optional.empty();
+        }
+        String suffix = domain.isBlank() ? "cluster.local" : domain;
+        return Optional.of("%s.%s.svc.%s".formatted(service, namespace, suffix));
     }
 
     private static SettingSource mode(String mode, Phrase place, Kind kind)
