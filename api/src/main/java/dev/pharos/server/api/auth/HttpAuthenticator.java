@@ -13,7 +13,7 @@ import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.Authenticator;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.service.account.AccessWriter;
+import dev.pharos.server.service.account.AccountLog;
 import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.service.account.TokenVerifier;
 import dev.pharos.server.spi.Caller;
@@ -39,7 +39,7 @@ public record HttpAuthenticator(
         LoginService logins,
         TokenVerifier tokens,
         AccessControl access,
-        AccessWriter writer,
+        AccountLog accountLog,
         Settings settings) {
     /**
      * The settings that decide when a login is required.
@@ -116,7 +116,7 @@ public record HttpAuthenticator(
     }
 
     private CompletionStage<Principal> require(HttpCall call, Operation operation, String path) {
-        return writer.isUpgrading()
+        return accountLog.isUpgrading()
                 ? Authenticator.NONE.authenticate(call)
                 : identify(call, operation.api())
                         .thenApply(user -> checked(caller(user), operation, path));

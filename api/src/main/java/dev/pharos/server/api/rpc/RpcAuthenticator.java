@@ -3,7 +3,7 @@ package dev.pharos.server.api.rpc;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.service.account.AccessWriter;
+import dev.pharos.server.service.account.AccountLog;
 import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.service.account.TokenVerifier;
 import dev.pharos.server.spi.Caller;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * @param mode whether clients must log in
  */
 public record RpcAuthenticator(
-        TokenVerifier tokens, AccessControl access, AccessWriter writer, LoginReport.Mode mode)
+        TokenVerifier tokens, AccessControl access, AccountLog accountLog, LoginReport.Mode mode)
         implements RpcDispatcher.PayloadAuthenticator {
     private static final String BEARER = "Bearer ";
 
@@ -28,7 +28,7 @@ public record RpcAuthenticator(
     public CompletionStage<Caller> authenticate(
             Payload request, Caller anonymous, ConnectionLogin connection) {
         if ((mode == LoginReport.Mode.OFF && (!tokens.hasProvider() || token(request).isEmpty()))
-                || writer.isUpgrading()) {
+                || accountLog.isUpgrading()) {
             return CompletableFuture.completedFuture(anonymous);
         }
         Supplier<CompletionStage<Principal>> login = () -> verify(request, anonymous.ip());

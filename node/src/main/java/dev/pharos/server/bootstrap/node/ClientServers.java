@@ -84,7 +84,7 @@ record ClientServers(NodeCore node, EventLoops loops) {
                         new RpcAuthenticator(
                                 accounts.verifier(),
                                 accounts.access(),
-                                accounts.writer(),
+                                accounts.accountLog(),
                                 node.componentSettings.auth().clientLogins())));
     }
 

@@ -145,7 +145,7 @@ public final class HttpApis {
                         accounts.logins(),
                         accounts.verifier(),
                         accounts.access(),
-                        accounts.writer(),
+                        accounts.accountLog(),
                         new AuthSettings(settings)
                                 .authentication(
                                         node.components.operator().map(OperatorAccess::token)));

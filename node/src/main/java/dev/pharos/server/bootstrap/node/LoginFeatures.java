@@ -54,7 +54,8 @@ final class LoginFeatures {
         return Operation.of(
                 "Accounts",
                 new SignOnEndpoints(signOn, settings.name()),
-                new ApiTokenEndpoints(new ApiTokenService(accounts.writer(), accounts.access())),
+                new ApiTokenEndpoints(
+                        new ApiTokenService(accounts.accountLog(), accounts.access())),
                 new LoginReportEndpoints(reports()));
     }
 
@@ -66,7 +67,7 @@ final class LoginFeatures {
                         runtime,
                         provider,
                         settings.mapping(),
-                        new ProviderAccounts(accounts.writer()),
+                        new ProviderAccounts(accounts.accountLog()),
                         accounts.sessions(),
                         node.findings);
         accounts.verifier().useProvider(logins);
@@ -80,7 +81,7 @@ final class LoginFeatures {
      */
     @SuppressWarnings("ReferenceEquality") // An unchanged map is the same object.
     private void watchAccounts(Optional<ProviderLogins> signOn) {
-        var expiry = new TokenExpiryWatch(accounts.writer()::view, node.findings);
+        var expiry = new TokenExpiryWatch(accounts.accountLog()::view, node.findings);
         Runnable checkExpiry = () -> expiry.check(runtime.millis());
         node.state
                 .of(AccessState.SUBJECT)

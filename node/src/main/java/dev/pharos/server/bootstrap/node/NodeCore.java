@@ -207,7 +207,7 @@ final class NodeCore {
     private void syncAccounts(NacosAccounts tables) {
         AccountServices own = services.accounts();
         own.accounts().awaitNacosAccounts(true);
-        new AccountSync(runtime, tables, own.writer(), own.logins(), findings)
+        new AccountSync(runtime, tables, own.accountLog(), own.logins(), findings)
                 .start(() -> own.accounts().awaitNacosAccounts(false));
     }
 

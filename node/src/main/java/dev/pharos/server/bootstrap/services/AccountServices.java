@@ -1,7 +1,7 @@
 package dev.pharos.server.bootstrap.services;
 
 import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.service.account.AccessWriter;
+import dev.pharos.server.service.account.AccountLog;
 import dev.pharos.server.service.account.AccountService;
 import dev.pharos.server.service.account.ApiTokenLogins;
 import dev.pharos.server.service.account.AuditRecorder;
@@ -16,7 +16,7 @@ import dev.pharos.server.state.LevelGate;
 
 /** The application services for logins and permissions. */
 public record AccountServices(
-        AccessWriter writer,
+        AccountLog accountLog,
         AccessControl access,
         LoginService logins,
         SessionTokens sessions,
@@ -26,22 +26,22 @@ public record AccountServices(
         AuditService audit) {
     public static AccountServices of(
             NodeRuntime runtime, CommandLog log, LevelGate gate, SessionTokens.Settings settings) {
-        AccessWriter writer = new AccessWriter(runtime, log, gate);
+        AccountLog accountLog = new AccountLog(runtime, log, gate);
         var missingRights = new MissingRightsLog(runtime::millis);
         AccessControl access =
                 new AccessControl(
-                        writer::view, new AuditRecorder(runtime, log, gate), missingRights);
-        var sessions = new SessionTokens(writer, settings);
-        var apiTokens = new ApiTokenLogins(runtime, writer, log);
-        LoginService logins = new LoginService(runtime, writer, sessions, apiTokens);
+                        accountLog::view, new AuditRecorder(runtime, log, gate), missingRights);
+        var sessions = new SessionTokens(accountLog, settings);
+        var apiTokens = new ApiTokenLogins(runtime, accountLog, log);
+        LoginService logins = new LoginService(runtime, accountLog, sessions, apiTokens);
         return new AccountServices(
-                writer,
+                accountLog,
                 access,
                 logins,
                 sessions,
-                new TokenVerifier(writer, sessions, apiTokens),
+                new TokenVerifier(accountLog, sessions, apiTokens),
                 missingRights,
-                new AccountService(writer, access, logins),
-                new AuditService(writer, gate.state().configs(), access));
+                new AccountService(accountLog, access, logins),
+                new AuditService(accountLog, gate.state().configs(), access));
     }
 }

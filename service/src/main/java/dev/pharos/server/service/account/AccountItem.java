@@ -66,7 +66,7 @@ sealed interface AccountItem {
 
         /** Returns the command that makes this change in {@code accounts}. */
         AccessCommand command(AccessView accounts, long nowMillis) {
-            Author author = AccessWriter.NODE;
+            Author author = AccountLog.NODE;
             boolean isRemoved = value.isEmpty();
             return switch (item) {
                 case Login(String user) when isRemoved ->

@@ -50,7 +50,7 @@ public final class AccountService {
     private static final String ALPHABET =
             "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 
-    private final AccessWriter accounts;
+    private final AccountLog accounts;
     private final AccessControl access;
     private final LoginService logins;
     private volatile boolean isAwaitingNacosAccounts;
@@ -58,7 +58,7 @@ public final class AccountService {
     /** The assignment of a role to a user. */
     public record Membership(String role, String user) {}
 
-    public AccountService(AccessWriter accounts, AccessControl access, LoginService logins) {
+    public AccountService(AccountLog accounts, AccessControl access, LoginService logins) {
         this.accounts = accounts;
         this.access = access;
         this.logins = logins;
@@ -440,8 +440,7 @@ public final class AccountService {
     /** Builds a command from the author and the current time, and appends it. */
     private CompletionStage<Void> append(
             Caller caller, BiFunction<Author, Long, AccessCommand> command) {
-        return accounts.append(
-                caller, command.apply(AccessWriter.author(caller), accounts.millis()));
+        return accounts.append(caller, command.apply(AccountLog.author(caller), accounts.millis()));
     }
 
     private CompletionStage<Void> appendWithHash(

@@ -58,7 +58,7 @@ public final class AccountSync {
 
     private final NodeRuntime runtime;
     private final NacosAccounts nacosAccounts;
-    private final AccessWriter accounts;
+    private final AccountLog accounts;
     private final Findings findings;
 
     private final DefaultPasswords defaultPasswords;
@@ -85,7 +85,7 @@ public final class AccountSync {
     public AccountSync(
             NodeRuntime runtime,
             NacosAccounts nacosAccounts,
-            AccessWriter accounts,
+            AccountLog accounts,
             LoginService logins,
             Findings findings) {
         this.runtime = runtime;

@@ -32,12 +32,12 @@ public final class ApiTokenLogins {
     private static final Duration BATCH_WINDOW = Duration.ofMillis(500);
 
     private final NodeRuntime runtime;
-    private final AccessWriter accounts;
+    private final AccountLog accounts;
     private final CommandLog log;
     private final Map<String, AccessCommand.TokenUse> unrecorded = new ConcurrentHashMap<>();
     private final AtomicBoolean isRecording = new AtomicBoolean();
 
-    public ApiTokenLogins(NodeRuntime runtime, AccessWriter accounts, CommandLog log) {
+    public ApiTokenLogins(NodeRuntime runtime, AccountLog accounts, CommandLog log) {
         this.runtime = runtime;
         this.accounts = accounts;
         this.log = log;
@@ -141,7 +141,7 @@ public final class ApiTokenLogins {
         var _ =
                 log.append(
                                 new AccessCommand.RecordTokenUses(
-                                        uses, AccessWriter.NODE, runtime.millis()))
+                                        uses, AccountLog.NODE, runtime.millis()))
                         .whenComplete(
                                 (_, failure) -> {
                                     if (failure == null) {

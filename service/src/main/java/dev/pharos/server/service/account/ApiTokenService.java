@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 
 /** Lets administrators create, list and revoke API tokens. Thread-safe. Never blocks. */
-public record ApiTokenService(AccessWriter accounts, AccessControl access) {
+public record ApiTokenService(AccountLog accounts, AccessControl access) {
     /**
      * Allows only characters that need no escaping, because old clients put the user name into a
      * URL as it is.
@@ -65,7 +65,7 @@ public record ApiTokenService(AccessWriter accounts, AccessControl access) {
                                 Secrets.hash(secret),
                                 sorted,
                                 expires,
-                                AccessWriter.author(caller),
+                                AccountLog.author(caller),
                                 now))
                 .thenApply(
                         _ ->
@@ -93,7 +93,6 @@ public record ApiTokenService(AccessWriter accounts, AccessControl access) {
     public CompletionStage<Void> revoke(Caller caller, String name) {
         return accounts.append(
                 caller,
-                new AccessCommand.RevokeToken(
-                        name, AccessWriter.author(caller), accounts.millis()));
+                new AccessCommand.RevokeToken(name, AccountLog.author(caller), accounts.millis()));
     }
 }

@@ -74,7 +74,7 @@ public final class AuditRecorder implements AuditTrail {
 
     @Override
     public CompletionStage<Void> record(Caller caller, Phrase change) {
-        return store(distinct(AuditEntry.shorten(change.encode()), AccessWriter.author(caller)));
+        return store(distinct(AuditEntry.shorten(change.encode()), AccountLog.author(caller)));
     }
 
     @Override

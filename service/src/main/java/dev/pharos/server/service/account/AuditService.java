@@ -29,8 +29,7 @@ import java.util.stream.Stream;
  * <p>At most the last {@value #SHOWN_MAX} changes are shown. The class is thread-safe. Each call
  * scans both sources, so it can be slow.
  */
-public record AuditService(
-        AccessWriter accounts, ConfigStateMachine configs, AccessControl access) {
+public record AuditService(AccountLog accounts, ConfigStateMachine configs, AccessControl access) {
     private static final int SHOWN_MAX = 5_000;
 
     /**

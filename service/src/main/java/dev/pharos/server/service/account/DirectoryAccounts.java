@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * <p>The class is thread-safe. Its methods may block.
  */
-record DirectoryAccounts(AccessWriter accounts, Directory directory) {
+record DirectoryAccounts(AccountLog accounts, Directory directory) {
     static final String PREFIX = User.DIRECTORY_PREFIX;
 
     private static final String BCRYPT_DIGITS =
@@ -63,7 +63,7 @@ record DirectoryAccounts(AccessWriter accounts, Directory directory) {
      */
     User update(Person person, String typed, String preferred) {
         String name = accountOf(person, typed, preferred);
-        Author by = AccessWriter.NODE;
+        Author by = AccountLog.NODE;
         long now = accounts.millis();
         if (accounts.user(name).isEmpty()) {
             requireNoLocalTwin(name);

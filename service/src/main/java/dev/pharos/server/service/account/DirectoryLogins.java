@@ -33,7 +33,7 @@ final class DirectoryLogins {
     private static final long RECENT_MILLIS = 60_000;
 
     private final NodeRuntime runtime;
-    private final AccessWriter accounts;
+    private final AccountLog accounts;
     private final Directory directory;
     private final boolean keepsCase;
     private final DirectoryAccounts directoryAccounts;
@@ -47,7 +47,7 @@ final class DirectoryLogins {
     private record Accepted(String account, long steadyMillis) {}
 
     DirectoryLogins(
-            NodeRuntime runtime, AccessWriter accounts, Directory directory, boolean keepsCase) {
+            NodeRuntime runtime, AccountLog accounts, Directory directory, boolean keepsCase) {
         this.runtime = runtime;
         this.accounts = accounts;
         this.directory = directory;

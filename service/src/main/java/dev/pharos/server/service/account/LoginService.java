@@ -42,7 +42,7 @@ public final class LoginService {
             "$2a$10$7EqJtq98hPqEX7fNZaFWoOhi4BxNNUFnDZ.8hcqTeLMbUJ3OZgXSm";
 
     private final NodeRuntime runtime;
-    private final AccessWriter accounts;
+    private final AccountLog accounts;
     private final SessionTokens sessions;
     private final ApiTokenLogins tokens;
     private final PasswordHasher hasher = new PasswordHasher();
@@ -63,7 +63,7 @@ public final class LoginService {
 
     public LoginService(
             NodeRuntime runtime,
-            AccessWriter accounts,
+            AccountLog accounts,
             SessionTokens sessions,
             ApiTokenLogins tokens) {
         this.runtime = runtime;

@@ -24,7 +24,7 @@ import java.util.TreeSet;
  *
  * <p>The class is thread-safe. Its methods may block.
  */
-public record ProviderAccounts(AccessWriter accounts) {
+public record ProviderAccounts(AccountLog accounts) {
     private static final String PREFIX = "OIDC_";
     private static final String HASH_PREFIX = "$2a$10$OIDC.";
     private static final int SUBJECT_DIGITS = 40;
@@ -76,7 +76,7 @@ public record ProviderAccounts(AccessWriter accounts) {
         accounts.ensure(
                 () -> find(identity).filter(ProviderAccounts::isProgram).isEmpty(),
                 new AccessCommand.ChangePassword(
-                        name, newHash(identity, PERSON), AccessWriter.NODE, accounts.millis()));
+                        name, newHash(identity, PERSON), AccountLog.NODE, accounts.millis()));
         return find(identity).orElseThrow(() -> FaultException.notFound(new Phrase("user"), name));
     }
 
@@ -95,13 +95,13 @@ public record ProviderAccounts(AccessWriter accounts) {
         String hash = newHash(identity, kind);
         accounts.ensure(
                 () -> find(identity).isPresent(),
-                new AccessCommand.CreateUser(name, hash, AccessWriter.NODE, accounts.millis()));
+                new AccessCommand.CreateUser(name, hash, AccountLog.NODE, accounts.millis()));
         return find(identity).orElseThrow(() -> FaultException.notFound(new Phrase("user"), name));
     }
 
     /** Gives the account exactly these roles, and returns the account. */
     User setRoles(User user, List<String> roles) {
-        Author by = AccessWriter.NODE;
+        Author by = AccountLog.NODE;
         for (String role : user.roles()) {
             if (!roles.contains(role)) {
                 accounts.ensure(

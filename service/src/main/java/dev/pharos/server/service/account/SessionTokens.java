@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionTokens {
     private static final int MARK_BYTES = 9;
 
-    private final AccessWriter accounts;
+    private final AccountLog accounts;
     private final Settings settings;
     private volatile @Nullable KeyedSigner signer;
 
@@ -39,7 +39,7 @@ public final class SessionTokens {
 
     private record KeyedSigner(String key, TokenSigner signer) {}
 
-    public SessionTokens(AccessWriter accounts, Settings settings) {
+    public SessionTokens(AccountLog accounts, Settings settings) {
         this.accounts = accounts;
         this.settings = settings;
     }
@@ -82,7 +82,7 @@ public final class SessionTokens {
         SetSigningKey command =
                 new SetSigningKey(
                         Base64.getEncoder().encodeToString(key),
-                        AccessWriter.NODE,
+                        AccountLog.NODE,
                         accounts.millis());
         return accounts.append(Caller.NODE, command)
                 .handle(

@@ -34,14 +34,14 @@ public final class TokenVerifier {
      */
     private static final long SKEW_MILLIS = 30_000;
 
-    private final AccessWriter accounts;
+    private final AccountLog accounts;
     private final SessionTokens sessions;
     private final ApiTokenLogins apiTokens;
     private final Map<String, VerifiedToken> verified = new ConcurrentHashMap<>();
     private final AtomicLong cacheBytes = new AtomicLong();
     private volatile Optional<ProviderLogins> provider = Optional.empty();
 
-    public TokenVerifier(AccessWriter accounts, SessionTokens sessions, ApiTokenLogins apiTokens) {
+    public TokenVerifier(AccountLog accounts, SessionTokens sessions, ApiTokenLogins apiTokens) {
         this.accounts = accounts;
         this.sessions = sessions;
         this.apiTokens = apiTokens;

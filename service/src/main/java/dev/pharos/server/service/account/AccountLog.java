@@ -28,7 +28,7 @@ import java.util.function.BooleanSupplier;
  * <p>Errors are reported in the same way as in {@link CommandWriter}. The class is thread-safe.
  * Only {@link #ensure} blocks.
  */
-public final class AccessWriter {
+public final class AccountLog {
 
     /** The author of the changes that a node makes by itself. */
     static final Author NODE = author(Caller.NODE);
@@ -38,7 +38,7 @@ public final class AccessWriter {
     private final CommandWriter commands;
     private final LevelGate gate;
 
-    public AccessWriter(NodeRuntime runtime, CommandLog log, LevelGate gate) {
+    public AccountLog(NodeRuntime runtime, CommandLog log, LevelGate gate) {
         this.machine = gate.state().of(AccessState.SUBJECT);
         this.runtime = runtime;
         this.commands =
