@@ -73,6 +73,9 @@ public final class Responses {
     /**
      * Returns a plain text response. If the {@code Accept} header asks for JSON or HTML first, the
      * response has that content type, although the text is unchanged. Nacos 2.5.1 does the same.
+     *
+     * <p>A text that contains {@code <} is never marked as HTML. Errors repeat parameters of the
+     * request, so a browser could otherwise run a script from a link.
      */
     public static HttpResponse acceptedText(HttpCall call, int status, String text) {
         String accepted = call.header("Accept").orElse("");
@@ -80,7 +83,7 @@ public final class Responses {
         if (accepted.startsWith(JSON)) {
             return response.withContentType(JSON);
         }
-        return accepted.startsWith(HTML)
+        return accepted.startsWith(HTML) && !text.contains("<")
                 ? response.withContentType(HTML + ";charset=UTF-8")
                 : response;
     }
