@@ -25,6 +25,7 @@ import picocli.CommandLine.Option;
         name = "compare",
         description = {
             "Compare the configurations of two namespaces.",
+            "MCP servers, agents, skills and prompts are not compared.",
             "The exit code is 0 when they are equal and 1 when they differ."
         },
         footer = {

@@ -301,7 +301,7 @@ final class SkillEndpointsTest {
                     "/v3/admin/ops/namespace/protection",
                     "namespaceId=public&accessToken=" + admin);
             assertThat(guarded.upload(writer, API + "/upload", zip).body())
-                    .contains("change skills and prompts: the namespace is protected", "exempt")
+                    .contains("change skill pdf: the namespace is protected", "exempt")
                     .doesNotContain("change request");
         }
     }

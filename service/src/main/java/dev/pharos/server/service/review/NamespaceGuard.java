@@ -1,5 +1,6 @@
 package dev.pharos.server.service.review;
 
+import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -86,7 +87,10 @@ public record NamespaceGuard(
         Caller known = identify(caller);
         if (!isExempt(known, key.namespace())) {
             if (AssetName.isPart(key)) {
-                throw needsExemption(new Phrase("skills and prompts"));
+                throw needsExemption(
+                        AssetName.owning(key, ConfigMetadata.NONE)
+                                .map(AssetName::phrase)
+                                .orElse(new Phrase("skills and prompts")));
             }
             Phrase hint = new Phrase(". If your role is exempt from the protection, log in first");
             throw FaultException.denied(
