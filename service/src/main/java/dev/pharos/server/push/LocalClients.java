@@ -35,7 +35,7 @@ public record LocalClients(
     }
 
     @Override
-    public CompletionStage<List<SubscribedClient>> subscribers(ServiceName service) {
+    public CompletionStage<Survey<SubscribedClient>> subscribers(ServiceName service) {
         return mapEach(
                 dispatcher.subscriptions(service),
                 one -> new SubscribedClient(one.channel().subscriber(), one.clusters()));
@@ -46,14 +46,14 @@ public record LocalClients(
         return listeningClients(key).thenApply(LocalClients::md5ByIp);
     }
 
-    private static Map<String, String> md5ByIp(List<ListeningClient> clients) {
+    private static Map<String, String> md5ByIp(Survey<ListeningClient> clients) {
         Map<String, String> found = new TreeMap<>();
-        clients.forEach(one -> found.put(one.client().ip(), one.md5()));
+        clients.found().forEach(one -> found.put(one.client().ip(), one.md5()));
         return found;
     }
 
     @Override
-    public CompletionStage<List<ListeningClient>> listeningClients(ConfigKey key) {
+    public CompletionStage<Survey<ListeningClient>> listeningClients(ConfigKey key) {
         return mapEach(
                 dispatcher.watchers(key),
                 one -> new ListeningClient(one.subscriber(), one.md5(key)));
@@ -99,12 +99,12 @@ public record LocalClients(
     }
 
     @Override
-    public CompletionStage<List<ClientInterests>> interests(List<String> ips) {
+    public CompletionStage<Survey<ClientInterests>> interests(List<String> ips) {
         Set<String> wanted = Set.copyOf(ips);
         return dispatcher.interests(wanted).thenApply(found -> withIdleClients(found, wanted));
     }
 
-    private List<ClientInterests> withIdleClients(List<ClientInterests> active, Set<String> ips) {
+    private Survey<ClientInterests> withIdleClients(List<ClientInterests> active, Set<String> ips) {
         Map<String, ClientInterests> found = new LinkedHashMap<>();
         active.forEach(one -> found.put(one.client().id(), one));
         for (Subscriber client : connections.clients()) {
@@ -112,7 +112,7 @@ public record LocalClients(
                 found.putIfAbsent(client.id(), new ClientInterests(client, List.of(), Map.of()));
             }
         }
-        return List.copyOf(found.values());
+        return Survey.complete(List.copyOf(found.values()));
     }
 
     @Override
@@ -126,8 +126,8 @@ public record LocalClients(
         return CompletableFuture.completedStage(usage.get());
     }
 
-    private static <A, B> CompletionStage<List<B>> mapEach(
+    private static <A, B> CompletionStage<Survey<B>> mapEach(
             CompletionStage<List<A>> stage, Function<A, B> mapping) {
-        return stage.thenApply(all -> all.stream().map(mapping).toList());
+        return stage.thenApply(all -> Survey.complete(all.stream().map(mapping).toList()));
     }
 }

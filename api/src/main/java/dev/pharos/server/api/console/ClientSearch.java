@@ -105,7 +105,7 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
 
         // Only the programs on this page are looked up, because a large cluster has many clients.
         List<String> ips = page.items().stream().map(Program::ip).distinct().toList();
-        List<ClientInterests> found = StageFailures.await(clients.interests(ips));
+        List<ClientInterests> found = StageFailures.await(clients.interests(ips)).found();
         var interests =
                 found.stream().collect(Collectors.groupingBy(one -> Program.of(one.client())));
         Map<String, Program> connections = new HashMap<>();

@@ -347,7 +347,7 @@ public record ConsoleConfigEndpoints(
 
     private ListenerPage listeners(Request request) {
         List<GrayRelease> grays = grays(request);
-        var survey = StageFailures.await(clients.surveyListeningClients(request.get(KEY)));
+        var survey = StageFailures.await(clients.listeningClients(request.get(KEY)));
         List<ListeningClient> all = survey.found().stream().sorted(BY_PROGRAM).toList();
         return new ListenerPage(
                 all.stream()

@@ -23,6 +23,7 @@ import dev.pharos.server.service.naming.SubscriptionService;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.client.ClientDirectory.SubscribedClient;
 import dev.pharos.server.spi.client.Subscriber;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -128,16 +129,15 @@ public record ClientEndpoints(
     private static HttpResponse publishers(Request request, List<PublishedService> all) {
         Optional<String> ip = request.get(ONLY_IP);
         int port = request.get(ONLY_PORT);
-        List<Publisher> found =
-                all.stream()
-                        .filter(one -> one.service().equals(request.get(SERVICE)))
-                        .flatMap(
-                                one ->
-                                        one.instances().stream()
-                                                .map(at -> new Publisher(one.client(), at)))
-                        .filter(one -> ip.map(one.instance().ip()::equals).orElse(true))
-                        .filter(one -> port == 0 || port == one.instance().port())
-                        .toList();
+        List<Publisher> found = new ArrayList<>();
+        for (PublishedService one : all) {
+            if (one.service().equals(request.get(SERVICE))) {
+                one.instances().stream()
+                        .filter(at -> ip.isEmpty() || ip.get().equals(at.ip()))
+                        .filter(at -> port == 0 || port == at.port())
+                        .forEach(at -> found.add(new Publisher(one.client(), at)));
+            }
+        }
         return Results.list(
                 found,
                 (json, one) -> format(request).publisher(json, one.client(), one.instance()));
@@ -145,7 +145,7 @@ public record ClientEndpoints(
 
     private CompletionStage<HttpResponse> subscribers(Request request) {
         return clients.subscribers(request.get(SERVICE))
-                .thenApply(all -> all.stream().map(SubscribedClient::client).toList())
+                .thenApply(all -> all.found().stream().map(SubscribedClient::client).toList())
                 .thenApply(all -> Results.list(all, format(request)::subscriber));
     }
 

@@ -151,11 +151,7 @@ public record ServiceReadEndpoints(
 
     private HttpResponse namesOfGroup(Request request) {
         List<String> names =
-                catalog.services(request.caller(), request.get(NAMESPACE)).stream()
-                        .map(view -> view.value().name())
-                        .filter(name -> name.group().equals(request.get(GROUP)))
-                        .map(ServiceName::name)
-                        .toList();
+                catalog.names(request.caller(), request.get(NAMESPACE), request.get(GROUP));
         List<String> page = Page.of(names, request.get(NAMES_PAGE)).items();
         String member = request.api() == NAMING_V1 ? "doms" : "services";
         return Responses.object(
@@ -206,11 +202,11 @@ public record ServiceReadEndpoints(
         catalog.requireRead(request.caller(), service);
         return (request.get(AGGREGATION) ? clients : clients.local())
                 .subscribers(service)
-                .thenApply(
-                        all -> subscribers(request, Page.of(all, request.get(SUBSCRIBERS_PAGE))));
+                .thenApply(all -> subscribers(request, all.found()));
     }
 
-    private static HttpResponse subscribers(Request request, Page<SubscribedClient> page) {
+    private static HttpResponse subscribers(Request request, List<SubscribedClient> all) {
+        Page<SubscribedClient> page = Page.of(all, request.get(SUBSCRIBERS_PAGE));
         ServiceName service = request.get(SERVICE);
         if (request.api() != NAMING_V1) {
             return Results.page(

@@ -121,12 +121,7 @@ record NamingRpc(
     private CompletionStage<Payload> list(RpcCall call) {
         String group = call.text("groupName").orElse(ServiceName.DEFAULT_GROUP);
         Namespace namespace = Namespace.ofServices(call.json().text("namespace", ""));
-        List<String> names =
-                catalog.services(call.caller(), namespace).stream()
-                        .map(view -> view.value().name())
-                        .filter(name -> name.group().equals(group))
-                        .map(ServiceName::name)
-                        .toList();
+        List<String> names = catalog.names(call.caller(), namespace, group);
         long size = Math.max(0, call.json().number("pageSize", 0));
         long number = Math.max(1, call.json().number("pageNo", 1));
         List<String> page = Page.of(names, new Page.Request(number, size)).items();

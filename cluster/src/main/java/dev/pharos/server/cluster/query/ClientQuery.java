@@ -19,6 +19,7 @@ import dev.pharos.server.spi.client.ClientDirectory.PushReport;
 import dev.pharos.server.spi.client.ClientDirectory.PushSample;
 import dev.pharos.server.spi.client.ClientDirectory.Relocation;
 import dev.pharos.server.spi.client.ClientDirectory.SubscribedClient;
+import dev.pharos.server.spi.client.ClientDirectory.Survey;
 import dev.pharos.server.spi.client.ClientDirectory.Usage;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.spi.cluster.PeerNetwork;
@@ -44,7 +45,7 @@ record ClientQuery<Q, A>(
                     1,
                     NamingFields.SERVICE,
                     Format.list(ClientQuery::subscribed),
-                    ClientDirectory::subscribers);
+                    (clients, service) -> clients.subscribers(service).thenApply(Survey::found));
 
     static final ClientQuery<ConfigKey, Map<String, String>> LISTENERS =
             new ClientQuery<>(
@@ -93,7 +94,7 @@ record ClientQuery<Q, A>(
                     8,
                     Format.list(Format.TEXT),
                     Format.list(ClientQuery::interests),
-                    ClientDirectory::interests);
+                    (clients, ips) -> clients.interests(ips).thenApply(Survey::found));
 
     /** Release 0.1 does not support this query. */
     static final ClientQuery<ConfigKey, List<ListeningClient>> LISTENING =
@@ -101,7 +102,7 @@ record ClientQuery<Q, A>(
                     11,
                     ConfigFields.KEY,
                     Format.list(ClientQuery::listening),
-                    ClientDirectory::listeningClients);
+                    (clients, key) -> clients.listeningClients(key).thenApply(Survey::found));
 
     static final ClientQuery<String, List<PushReport>> PUSHES =
             withoutQuestion(12, ClientQuery::pushes, ClientDirectory::pushes);
@@ -160,14 +161,12 @@ record ClientQuery<Q, A>(
     }
 
     private static List<Listener> own(ClientDirectory.Listeners here) {
-        return here.byNode().stream()
-                .findFirst()
-                .orElseThrow(
-                        () ->
-                                new IllegalStateException(
-                                        "the list of listeners is incomplete, because more clients"
-                                                + " use HTTP long polling than this node can"
-                                                + " track"));
+        if (here.byNode().isEmpty()) {
+            throw new IllegalStateException(
+                    "the list of listeners is incomplete, because more clients use HTTP long"
+                            + " polling than this node can track");
+        }
+        return here.byNode().getFirst();
     }
 
     private static List<String> ips(List<Program> programs) {

@@ -49,15 +49,12 @@ public record ClusterClients(ClientDirectory local, PeerNetwork network, Cluster
 
     /** Returns the subscribers in sorted order, so that every node returns the same pages. */
     @Override
-    public CompletionStage<List<SubscribedClient>> subscribers(ServiceName service) {
-        return askAll(ClientQuery.SUBSCRIBERS, service)
-                .thenApply(all -> all.stream().distinct().sorted(ORDER).toList());
+    public CompletionStage<Survey<SubscribedClient>> subscribers(ServiceName service) {
+        return survey(ClientQuery.SUBSCRIBERS, service).thenApply(ClusterClients::sorted);
     }
 
-    @Override
-    public CompletionStage<Survey<SubscribedClient>> surveySubscribers(ServiceName service) {
-        return survey(ClientQuery.SUBSCRIBERS, service)
-                .thenApply(ClusterClients::withoutDuplicates);
+    private static Survey<SubscribedClient> sorted(Survey<SubscribedClient> all) {
+        return new Survey<>(all.found().stream().distinct().sorted(ORDER).toList(), all.silent());
     }
 
     @Override
@@ -66,13 +63,9 @@ public record ClusterClients(ClientDirectory local, PeerNetwork network, Cluster
     }
 
     @Override
-    public CompletionStage<List<ListeningClient>> listeningClients(ConfigKey key) {
-        return askAll(ClientQuery.LISTENING, key).thenApply(ClusterClients::distinct);
-    }
-
-    @Override
-    public CompletionStage<Survey<ListeningClient>> surveyListeningClients(ConfigKey key) {
-        return survey(ClientQuery.LISTENING, key).thenApply(ClusterClients::withoutDuplicates);
+    public CompletionStage<Survey<ListeningClient>> listeningClients(ConfigKey key) {
+        return survey(ClientQuery.LISTENING, key)
+                .thenApply(all -> new Survey<>(distinct(all.found()), all.silent()));
     }
 
     @Override
@@ -127,12 +120,7 @@ public record ClusterClients(ClientDirectory local, PeerNetwork network, Cluster
     }
 
     @Override
-    public CompletionStage<List<ClientInterests>> interests(List<String> ips) {
-        return askAll(ClientQuery.INTERESTS, ips);
-    }
-
-    @Override
-    public CompletionStage<Survey<ClientInterests>> surveyInterests(List<String> ips) {
+    public CompletionStage<Survey<ClientInterests>> interests(List<String> ips) {
         return survey(ClientQuery.INTERESTS, ips);
     }
 
@@ -154,10 +142,6 @@ public record ClusterClients(ClientDirectory local, PeerNetwork network, Cluster
 
     private static <T> List<T> distinct(List<T> all) {
         return all.stream().distinct().toList();
-    }
-
-    private static <T> Survey<T> withoutDuplicates(Survey<T> survey) {
-        return new Survey<>(distinct(survey.found()), survey.silent());
     }
 
     /** Asks all nodes, joins their answers, and names the nodes that have not answered. */

@@ -78,7 +78,7 @@ final class ClusterClientsTest {
     }
 
     private static void assertWhole(ClusterClients one) {
-        assertThat(now(one.subscribers(ORDERS)))
+        assertThat(now(one.subscribers(ORDERS)).found())
                 .containsExactly(
                         subscribed("10.1.0.1"),
                         subscribed("10.1.0.2"),
@@ -96,17 +96,16 @@ final class ClusterClientsTest {
                         new ClientDirectory.Program("10.1.0.2", "app"),
                         new ClientDirectory.Program("10.1.0.3", "app"),
                         new ClientDirectory.Program("10.1.0.9", ""));
-        assertThat(now(one.interests(List.of("10.1.0.1", "10.1.0.2", "10.1.0.3"))))
+        assertThat(now(one.interests(List.of("10.1.0.1", "10.1.0.2", "10.1.0.3"))).found())
                 .allSatisfy(found -> assertThat(found.configs()).isEqualTo(Map.of(KEY, "m")))
                 .allSatisfy(found -> assertThat(found.services()).containsExactly(ORDERS))
                 .extracting(found -> found.client().ip())
                 .containsExactlyInAnyOrder("10.1.0.1", "10.1.0.2", "10.1.0.3");
-        assertThat(now(one.listeningClients(KEY)))
+        assertThat(now(one.listeningClients(KEY)).found())
                 .as("clients over HTTP may be known to several nodes")
                 .containsExactly(
                         new ClientDirectory.ListeningClient(subscribed("10.1.0.1").client(), "m"));
-        assertThat(now(one.surveyListeningClients(KEY)))
-                .isEqualTo(ClientDirectory.Survey.complete(now(one.listeningClients(KEY))));
+        assertThat(now(one.listeningClients(KEY)).silent()).isEmpty();
         assertThat(now(one.pushes())).containsExactlyInAnyOrder(pushed(1), pushed(2), pushed(3));
         assertThat(now(one.resources()))
                 .extracting(resources -> resources.memory().used())
@@ -146,7 +145,7 @@ final class ClusterClientsTest {
 
     @Test
     void answersLocalQueriesWithoutOtherNodes() {
-        assertThat(now(whole.getFirst().local().subscribers(ORDERS)))
+        assertThat(now(whole.getFirst().local().subscribers(ORDERS)).found())
                 .containsExactly(subscribed("10.1.0.9"), subscribed("10.1.0.1"));
     }
 
@@ -165,9 +164,9 @@ final class ClusterClientsTest {
         hub.drop(own.get(1).id());
         own.get(2).silent = true;
 
-        var survey = now(whole.getFirst().surveySubscribers(ORDERS));
+        var survey = now(whole.getFirst().subscribers(ORDERS));
         assertThat(survey.silent()).containsExactly(address(2), address(3));
-        assertThat(survey.found()).containsExactly(subscribed("10.1.0.9"), subscribed("10.1.0.1"));
+        assertThat(survey.found()).containsExactly(subscribed("10.1.0.1"), subscribed("10.1.0.9"));
     }
 
     /** An exception thrown by the handler itself would end the connection between the nodes. */
@@ -227,9 +226,11 @@ final class ClusterClientsTest {
         }
 
         @Override
-        public CompletionStage<List<SubscribedClient>> subscribers(ServiceName service) {
+        public CompletionStage<Survey<SubscribedClient>> subscribers(ServiceName service) {
             assertThat(service).isEqualTo(ORDERS);
-            return reply(List.of(subscribed("10.1.0.9"), subscribed("10.1.0." + number)));
+            return reply(
+                    Survey.complete(
+                            List.of(subscribed("10.1.0.9"), subscribed("10.1.0." + number))));
         }
 
         @Override
@@ -239,9 +240,11 @@ final class ClusterClientsTest {
         }
 
         @Override
-        public CompletionStage<List<ListeningClient>> listeningClients(ConfigKey key) {
+        public CompletionStage<Survey<ListeningClient>> listeningClients(ConfigKey key) {
             assertThat(key).isEqualTo(KEY);
-            return reply(List.of(new ListeningClient(subscribed("10.1.0.1").client(), "m")));
+            return reply(
+                    Survey.complete(
+                            List.of(new ListeningClient(subscribed("10.1.0.1").client(), "m"))));
         }
 
         @Override
@@ -254,7 +257,7 @@ final class ClusterClientsTest {
             return listeningClients(keys.getFirst())
                     .thenApply(
                             all ->
-                                    all.stream()
+                                    all.found().stream()
                                             .map(
                                                     one ->
                                                             new Listener(
@@ -295,9 +298,13 @@ final class ClusterClientsTest {
         }
 
         @Override
-        public CompletionStage<List<ClientInterests>> interests(List<String> ips) {
+        public CompletionStage<Survey<ClientInterests>> interests(List<String> ips) {
             Subscriber client = new Subscriber("c", ips.get(number - 1), 1, "agent", "app");
-            return reply(List.of(new ClientInterests(client, List.of(ORDERS), Map.of(KEY, "m"))));
+            return reply(
+                    Survey.complete(
+                            List.of(
+                                    new ClientInterests(
+                                            client, List.of(ORDERS), Map.of(KEY, "m")))));
         }
 
         @Override

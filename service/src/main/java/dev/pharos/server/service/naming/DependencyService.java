@@ -85,8 +85,8 @@ public record DependencyService(
                         provided.getOrDefault(
                                 client.isGrpc() ? client.id() : client.ip(), Set.of());
         // Both queries run at the same time, so that a silent node costs only one timeout.
-        var askedInterests = clients.surveyInterests(List.copyOf(providers));
-        var subscribers = StageFailures.await(clients.surveySubscribers(service));
+        var askedInterests = clients.interests(List.copyOf(providers));
+        var subscribers = StageFailures.await(clients.subscribers(service));
         var interests = StageFailures.await(askedInterests);
         Predicate<Subscriber> isProvider = client -> servicesOf.apply(client).contains(service);
         Stream<Application> callers =

@@ -155,18 +155,13 @@ public record ServiceCatalogService(
         if (instance.filter(one -> !one.ephemeral()).isPresent()) {
             return writer.append(caller, new MarkHealth(service, target, isHealthy));
         }
-        writer.decisions()
-                .logIgnored(
-                        caller,
-                        "mark-health service="
-                                + service
-                                + " instance="
-                                + target.ip()
-                                + ":"
-                                + target.port(),
-                        instance.isPresent()
-                                ? "the health of this instance is determined by its heartbeats"
-                                : "the instance is not registered");
+        String address = target.ip() + ":" + target.port();
+        String reason =
+                instance.isPresent()
+                        ? "the health of this instance is determined by its heartbeats"
+                        : "the instance is not registered";
+        String line = "mark-health service=" + service + " instance=" + address;
+        writer.decisions().logIgnored(caller, line, reason);
         return CompletableFuture.completedStage(null);
     }
 
@@ -236,6 +231,15 @@ public record ServiceCatalogService(
     public Collection<EncodedValue<ServiceView>> services(Caller caller) {
         stateMachine.requireCaughtUp();
         return readable(caller, new Namespace("*"), stateMachine.services());
+    }
+
+    /** Returns the names of the services in a group that the caller may read. */
+    public List<String> names(Caller caller, Namespace namespace, String group) {
+        return services(caller, namespace).stream()
+                .map(view -> view.value().name())
+                .filter(name -> name.group().equals(group))
+                .map(ServiceName::name)
+                .toList();
     }
 
     private Collection<EncodedValue<ServiceView>> readable(

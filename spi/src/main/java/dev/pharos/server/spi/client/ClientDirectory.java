@@ -193,23 +193,13 @@ public interface ClientDirectory {
     ClientDirectory local();
 
     /** Returns the subscribers of a service, without duplicates. */
-    CompletionStage<List<SubscribedClient>> subscribers(ServiceName service);
-
-    /** Like {@link #subscribers}, but also names the nodes that have not responded. */
-    default CompletionStage<Survey<SubscribedClient>> surveySubscribers(ServiceName service) {
-        return subscribers(service).thenApply(Survey::complete);
-    }
+    CompletionStage<Survey<SubscribedClient>> subscribers(ServiceName service);
 
     /** Returns the addresses that listen to a configuration, with the md5 that each of them has. */
     CompletionStage<Map<String, String>> listeners(ConfigKey key);
 
     /** Returns the clients that listen to a configuration. */
-    CompletionStage<List<ListeningClient>> listeningClients(ConfigKey key);
-
-    /** Like {@link #listeningClients}, but also names the nodes that have not responded. */
-    default CompletionStage<Survey<ListeningClient>> surveyListeningClients(ConfigKey key) {
-        return listeningClients(key).thenApply(Survey::complete);
-    }
+    CompletionStage<Survey<ListeningClient>> listeningClients(ConfigKey key);
 
     /**
      * Returns all listeners of the given configurations, including clients that are between two
@@ -241,12 +231,7 @@ public interface ClientDirectory {
      * Returns the clients at the given IP addresses, with their subscriptions and listeners. A
      * subscribing client is also found by its id, except on nodes of release 0.3.
      */
-    CompletionStage<List<ClientInterests>> interests(List<String> ips);
-
-    /** Like {@link #interests}, but also names the nodes that have not responded. */
-    default CompletionStage<Survey<ClientInterests>> surveyInterests(List<String> ips) {
-        return interests(ips).thenApply(Survey::complete);
-    }
+    CompletionStage<Survey<ClientInterests>> interests(List<String> ips);
 
     /** Returns the push statistics of each node. Nodes that run an older release are left out. */
     CompletionStage<List<PushReport>> pushes();
