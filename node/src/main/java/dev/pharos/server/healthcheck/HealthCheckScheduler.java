@@ -6,7 +6,6 @@ import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.core.naming.PersistentCommand.MarkHealth;
-import dev.pharos.core.naming.ServiceDefinition;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.EncodedValue;
@@ -184,23 +183,16 @@ public final class HealthCheckScheduler implements LastChecks {
 
     private void reportNotAllowed() {
         long outside = progresses.values().stream().filter(progress -> progress.notAllowed).count();
-        if (outside == 0) {
-            findings.withdraw(FindingKind.INSTANCES_NOT_CHECKED, ALLOWED_NETWORKS);
-            return;
-        }
         // The warning names no instance, because anybody can read the node's warnings without a
         // login.
-        findings.report(
+        findings.update(
+                outside > 0,
                 FindingKind.INSTANCES_NOT_CHECKED.at(ALLOWED_NETWORKS).with("count", outside));
     }
 
     private void checkIfDue(ServiceView service, Instance instance) {
-        InstanceCluster cluster =
-                service.definition()
-                        .map(ServiceDefinition::clusters)
-                        .map(clusters -> clusters.get(instance.cluster()))
-                        .orElseGet(() -> InstanceCluster.withDefaults(instance.cluster()));
-        if (cluster.checker().type().equals(InstanceCluster.HealthChecker.NONE.type())) {
+        InstanceCluster cluster = service.cluster(instance.cluster());
+        if (!cluster.hasHealthCheck()) {
             return;
         }
         CheckedInstance checked = new CheckedInstance(service.name(), instance.address());

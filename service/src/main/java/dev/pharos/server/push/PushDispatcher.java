@@ -138,17 +138,9 @@ public final class PushDispatcher {
         this.settings = settings;
         this.loop = runtime.loop("push");
         this.serviceRetries =
-                new PushRetries(
-                        runtime,
-                        settings,
-                        loop,
-                        new PushRetries.Meter(meter.services(), meter.missing()));
+                new PushRetries(runtime, settings, loop, meter.services(), meter.missing());
         this.configRetries =
-                new PushRetries(
-                        runtime,
-                        settings,
-                        loop,
-                        new PushRetries.Meter(meter.configs(), meter.missing()));
+                new PushRetries(runtime, settings, loop, meter.configs(), meter.missing());
         Executor patterns = runtime.loop("patterns");
         this.servicePatterns = new PatternSubscriptions<>(patterns, NamePattern::matches);
         this.configPatterns = new PatternSubscriptions<>(patterns, NamePattern::matches);
@@ -450,13 +442,11 @@ public final class PushDispatcher {
         return query(
                 () -> {
                     Map<ConfigKey, String> watched = new TreeMap<>();
-                    clientSubscriptions.forEach(
-                            (channel, interest) -> {
-                                if (channel.subscriber().ip().equals(ip)) {
-                                    interest.configs.forEach(
-                                            key -> watched.put(key, channel.md5(key)));
-                                }
-                            });
+                    for (var entry : clientSubscriptions.entrySet()) {
+                        if (entry.getKey().subscriber().ip().equals(ip)) {
+                            watched.putAll(entry.getValue().of(entry.getKey()).configs());
+                        }
+                    }
                     return watched;
                 });
     }

@@ -25,7 +25,13 @@ final class PushRetries {
     private final NodeRuntime runtime;
     private final PushSettings settings;
     private final Executor loop;
-    private final Meter meter;
+
+    /** The times from a change until the acknowledgement of its push. */
+    private final Histogram arrivals;
+
+    /** The number of pushes that were not acknowledged. */
+    private final LongAdder missed;
+
     private final Set<PendingRetry> due = new HashSet<>();
 
     /**
@@ -49,19 +55,17 @@ final class PushRetries {
      */
     private record PendingRetry(Watched watched, PushChannel channel) {}
 
-    /**
-     * The metrics of notifications.
-     *
-     * @param arrivals the time from a change until its acknowledgement
-     * @param missing the number of missing acknowledgements
-     */
-    record Meter(Histogram arrivals, LongAdder missing) {}
-
-    PushRetries(NodeRuntime runtime, PushSettings settings, Executor loop, Meter meter) {
+    PushRetries(
+            NodeRuntime runtime,
+            PushSettings settings,
+            Executor loop,
+            Histogram arrivals,
+            LongAdder missed) {
         this.runtime = runtime;
         this.settings = settings;
         this.loop = loop;
-        this.meter = meter;
+        this.arrivals = arrivals;
+        this.missed = missed;
     }
 
     void cancel(Watched watched, PushChannel channel) {
@@ -83,7 +87,7 @@ final class PushRetries {
         return new ChangeEvent.Acknowledgement() {
             @Override
             public void arrived() {
-                meter.arrivals().record(runtime.nanos() - sinceNanos);
+                arrivals.record(runtime.nanos() - sinceNanos);
                 if (pauses.containsKey(pendingRetry)) {
                     loop.execute(() -> pauses.remove(pendingRetry));
                 }
@@ -91,7 +95,7 @@ final class PushRetries {
 
             @Override
             public void missing() {
-                meter.missing().increment();
+                missed.increment();
                 loop.execute(() -> retry(pendingRetry, resend));
             }
         };

@@ -130,10 +130,9 @@ final class WatchedService implements PushRetries.Watched {
 
     List<Subscription> subscriptions() {
         List<Subscription> all = new ArrayList<>();
-        subscribers.forEach(
-                (channel, spellings) ->
-                        spellings.forEach(
-                                clusters -> all.add(new Subscription(channel, clusters))));
+        for (var entry : subscribers.entrySet()) {
+            entry.getValue().forEach(one -> all.add(new Subscription(entry.getKey(), one)));
+        }
         return all;
     }
 

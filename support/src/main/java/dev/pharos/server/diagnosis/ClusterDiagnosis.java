@@ -72,16 +72,13 @@ public record ClusterDiagnosis(
     private static List<Entry> merge(
             Map<NodeAddress, List<Finding>> all, Predicate<Resource> mayRead) {
         Map<List<Object>, Entry> merged = new LinkedHashMap<>();
-        all.forEach(
-                (node, findings) -> {
-                    for (Finding finding : findings) {
-                        Finding visible = finding.shownTo(mayRead);
-                        merged.merge(
-                                identity(visible),
-                                new Entry(visible, List.of(node), false),
-                                ClusterDiagnosis::join);
-                    }
-                });
+        for (var node : all.entrySet()) {
+            for (Finding finding : node.getValue()) {
+                Finding visible = finding.shownTo(mayRead);
+                Entry entry = new Entry(visible, List.of(node.getKey()), false);
+                merged.merge(identity(visible), entry, ClusterDiagnosis::join);
+            }
+        }
         return merged.values().stream().sorted(MOST_HARMFUL_FIRST).toList();
     }
 

@@ -98,11 +98,9 @@ final class Consequences {
 
     static boolean follows(Entry consequence, Entry cause) {
         return RULES.stream()
-                .anyMatch(
-                        rule ->
-                                rule.consequence.contains(consequence.finding().kind())
-                                        && rule.cause.contains(cause.finding().kind())
-                                        && areTied(rule.tie, consequence, cause));
+                .filter(rule -> rule.consequence.contains(consequence.finding().kind()))
+                .filter(rule -> rule.cause.contains(cause.finding().kind()))
+                .anyMatch(rule -> areTied(rule.tie, consequence, cause));
     }
 
     private static boolean areTied(Tie tie, Entry consequence, Entry cause) {

@@ -177,6 +177,7 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
                         .orElse(0);
         for (ClusterView.Node node : nodes) {
             Labels labels = Labels.of("node", node.address().toString());
+            RaftStatus status = node.status().orElse(null);
             all.gauge("pharos_node_up", "1 if the node is reachable")
                     .set(labels, node.liveness() == PeerLiveness.UP ? 1 : 0);
             all.gauge(
@@ -185,16 +186,12 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
                                     + " UNKNOWN")
                     .set(labels.add("role", role(node).name()), 1);
             all.gauge("pharos_node_term", "Last known Raft term of the node")
-                    .set(labels, node.status().map(its -> (double) its.term()).orElse(Double.NaN));
+                    .set(labels, status == null ? Double.NaN : (double) status.term());
             all.gauge(
                             "pharos_node_lag_entries",
                             "Number of Raft log entries that the node has not applied yet, as last"
                                     + " reported")
-                    .set(
-                            labels,
-                            node.status()
-                                    .map(its -> (double) newest - its.applied())
-                                    .orElse(Double.NaN));
+                    .set(labels, status == null ? Double.NaN : (double) newest - status.applied());
         }
     }
 

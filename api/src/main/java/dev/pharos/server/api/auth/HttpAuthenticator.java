@@ -207,11 +207,10 @@ public record HttpAuthenticator(
          * because nacos-mcp-router cannot log in any other way.
          */
         static Optional<Credentials> of(Function<String, Optional<String>> values) {
-            return values.apply("username")
-                    .flatMap(
-                            user ->
-                                    values.apply("password")
-                                            .map(secret -> new Credentials(user, secret)));
+            String user = values.apply("username").orElse(null);
+            return user == null
+                    ? Optional.empty()
+                    : values.apply("password").map(secret -> new Credentials(user, secret));
         }
 
         /** Reads the credentials of HTTP Basic authentication (RFC 7617). */
@@ -255,10 +254,8 @@ public record HttpAuthenticator(
     }
 
     private boolean isServer(HttpCall call) {
-        return settings.identity()
-                .flatMap(
-                        identity ->
-                                call.header(identity.header()).filter(identity.value()::matches))
-                .isPresent();
+        Identity identity = settings.identity().orElse(null);
+        return identity != null
+                && call.header(identity.header()).filter(identity.value()::matches).isPresent();
     }
 }

@@ -133,7 +133,7 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, Login
     private CompletionStage<HttpResponse> changePassword(Request request) {
         Caller caller = request.caller();
         if (caller.user().isEmpty()) {
-            throw new FaultException(new Fault.Unauthenticated(new Phrase("log in first")));
+            throw FaultException.unauthenticated(new Phrase("log in first"));
         }
         String password = request.get(AccountEndpoints.NEW_PASSWORD);
         return Responses.recover(

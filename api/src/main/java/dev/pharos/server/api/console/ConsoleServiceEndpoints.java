@@ -22,7 +22,6 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.json.naming.NameExpression;
-import dev.pharos.server.api.json.naming.NamingJson;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.Page;
@@ -263,7 +262,7 @@ public record ConsoleServiceEndpoints(
         Page.Request wanted = request.get(PAGE);
         FaultException.requireAtMost("pageSize", wanted.size(), PAGE_MAX);
         ServiceView view = catalog.get(request.caller(), request.get(SERVICE));
-        InstanceCluster cluster = NamingJson.cluster(view, request.get(CLUSTER));
+        InstanceCluster cluster = view.cluster(request.get(CLUSTER));
         List<Instance> all =
                 view.instances().stream()
                         .filter(one -> one.cluster().equals(cluster.name()))

@@ -68,19 +68,16 @@ public final class ServiceIndex {
 
     private void reportAmbiguity(String name, List<ServiceName> services) {
         if (services.size() > 1) {
-            FindingKind kind = FindingKind.DNS_NAME_AMBIGUOUS;
-            findings.report(
-                    kind.at(name)
-                            .with("one", services.get(0))
-                            .with("other", services.get(1))
-                            .naming(
-                                    services.stream().map(Resource::of).toList(),
-                                    kind.at(Findings.HIDDEN)
-                                            .with("one", Findings.HIDDEN)
-                                            .with("other", Findings.HIDDEN)));
+            Findings.Finding named = ambiguity(name, services.get(0), services.get(1));
+            Findings.Finding hidden = ambiguity(Findings.HIDDEN, Findings.HIDDEN, Findings.HIDDEN);
+            findings.report(named.naming(services.stream().map(Resource::of).toList(), hidden));
         } else {
             findings.withdraw(FindingKind.DNS_NAME_AMBIGUOUS, name);
         }
+    }
+
+    private static Findings.Finding ambiguity(Object name, Object one, Object other) {
+        return FindingKind.DNS_NAME_AMBIGUOUS.at(name).with("one", one).with("other", other);
     }
 
     /**

@@ -22,10 +22,7 @@ record ServiceRecords(RecordEncoder encoder, String zone) {
     RecordSet of(ServiceView view, DnsRecordType type) {
         // Instances with weight 0 are left out too. Nacos' SDKs ignore such instances themselves,
         // but DNS clients would use them.
-        List<Instance> serving =
-                view.instances().stream()
-                        .filter(one -> one.healthy() && one.enabled() && one.weight() > 0)
-                        .toList();
+        List<Instance> serving = view.instances().stream().filter(Instance::isCallable).toList();
         return type.equals(DnsRecordType.SRV)
                 ? endpoints(serving)
                 : addresses(serving, type.equals(DnsRecordType.A) ? 4 : 16);

@@ -164,7 +164,7 @@ public record CatalogEndpoints(ServiceCatalogService catalog) implements Endpoin
         json.objects(
                 "clusters",
                 NamingJson.clusters(view).keySet(),
-                (one, name) -> cluster(one, view, NamingJson.cluster(view, name)));
+                (one, name) -> cluster(one, view, view.cluster(name)));
     }
 
     private static void cluster(JsonWriter json, ServiceView view, InstanceCluster cluster) {

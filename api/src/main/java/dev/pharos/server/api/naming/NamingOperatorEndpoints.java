@@ -134,14 +134,10 @@ public record NamingOperatorEndpoints(
         if (request.get(ONLY_STATUS)) {
             return completedStage(Responses.object(request, json -> json.text("status", status)));
         }
+        Api api = request.api();
         BiFunction<Integer, Integer, Consumer<JsonWriter>> counters =
                 (subscribed, addresses) ->
-                        json ->
-                                counters(
-                                        json.text("status", status),
-                                        request.api(),
-                                        subscribed,
-                                        addresses);
+                        json -> counters(json.text("status", status), api, subscribed, addresses);
         return subscriptions
                 .subscriptionCount()
                 .thenCombine(instances.heartbeatClients(), counters)
@@ -186,13 +182,11 @@ public record NamingOperatorEndpoints(
     }
 
     private CompletionStage<?> set(Request request) {
-        var change =
-                NamingSettingsJson.setting(request.get(ENTRY), request.get(VALUE)).orElse(null);
+        String entry = request.get(ENTRY);
+        String value = request.get(VALUE);
+        var change = NamingSettingsJson.setting(entry, value).orElse(null);
         if (change == null) {
-            LOG.warn(
-                    "ignored an unknown naming setting entry={} value={}",
-                    request.get(ENTRY),
-                    request.get(VALUE));
+            LOG.warn("ignored an unknown naming setting entry={} value={}", entry, value);
             return completedStage(null);
         }
         return request.get(DEBUG)

@@ -29,11 +29,11 @@ import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.naming.AddressFilter;
 import dev.pharos.server.spi.naming.InstanceEvent;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Lists the events of a service, and searches for instances by address. Operators use these
@@ -105,10 +105,12 @@ public record ServiceHistoryEndpoints(
     private HttpResponse search(Request request) {
         AddressFilter filter = request.get(SEARCHED_ADDRESS);
         List<Found> found = new ArrayList<>();
+        Set<Map.Entry<ServiceName, Instance.Address>> present = new HashSet<>();
         for (EncodedValue<ServiceView> view : catalog.services(request.caller())) {
             for (Instance instance : view.value().instances()) {
                 if (filter.test(instance.address())) {
                     found.add(new Found(view.value().name(), instance));
+                    present.add(Map.entry(view.value().name(), instance.address()));
                 }
             }
         }
@@ -116,20 +118,15 @@ public record ServiceHistoryEndpoints(
                 histories.gone(request.caller(), filter).toCompletableFuture().join();
         // Do not list an instance as removed if it is registered now. Another node may not know yet
         // that the instance has registered again.
-        Set<Map.Entry<ServiceName, Instance.Address>> present =
-                found.stream()
-                        .map(one -> Map.entry(one.service(), one.instance().address()))
-                        .collect(Collectors.toSet());
         List<Gone> gone =
                 removed.all().stream().filter(one -> !present.contains(key(one))).toList();
+        Page<Found> page = Page.of(found, request.get(PAGE));
+        boolean isTruncated = removed.isTruncated() || gone.size() > GONE_MAX;
         return Results.object(
                 json -> {
-                    Results.pageMembers(
-                            json,
-                            Page.of(found, request.get(PAGE)),
-                            ServiceHistoryEndpoints::write);
+                    Results.pageMembers(json, page, ServiceHistoryEndpoints::write);
                     json.objects("gone", gone.stream().limit(GONE_MAX).toList(), this::writeGone)
-                            .flag("goneTruncated", removed.isTruncated() || gone.size() > GONE_MAX)
+                            .flag("goneTruncated", isTruncated)
                             .texts("silentNodes", removed.silentNodes());
                 });
     }

@@ -40,7 +40,7 @@ final class ServiceInfoJson {
     }
 
     private static void cluster(JsonWriter map, ServiceView view, String name, boolean isV2) {
-        InstanceCluster cluster = NamingJson.cluster(view, name);
+        InstanceCluster cluster = view.cluster(name);
         map.object(
                 name,
                 json -> {
@@ -65,7 +65,7 @@ final class ServiceInfoJson {
                 "clusters",
                 NamingJson.clusters(view).keySet(),
                 (one, name) -> {
-                    InstanceCluster cluster = NamingJson.cluster(view, name);
+                    InstanceCluster cluster = view.cluster(name);
                     NamingJson.checker(one.text("name", name), cluster.checker());
                     one.texts("metadata", cluster.metadata());
                 });

@@ -81,14 +81,11 @@ public record RaftStateEndpoints(
 
     private HttpResponse peers(Request request) {
         Cluster cluster = view.now();
+        BiConsumer<JsonWriter, Node> item = (json, node) -> peer(json, cluster, node);
+        int services = catalog.counts().services();
         return Responses.object(
                 request,
-                json ->
-                        json.objects(
-                                        "peers",
-                                        cluster.nodes(),
-                                        (one, node) -> peer(one, cluster, node))
-                                .number("services", catalog.counts().services()));
+                json -> json.objects("peers", cluster.nodes(), item).number("services", services));
     }
 
     /**

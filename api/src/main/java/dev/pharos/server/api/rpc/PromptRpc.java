@@ -3,6 +3,7 @@ package dev.pharos.server.api.rpc;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.rpc.RpcCall.Answerer;
 import dev.pharos.server.service.asset.AssetService;
+import dev.pharos.server.service.asset.Prompt;
 import dev.pharos.server.service.layout.AssetName;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,16 +25,13 @@ record PromptRpc(AssetService assets, Executor tasks) implements Answerer {
         String md5 = call.text("md5").orElse("");
         return CompletableFuture.supplyAsync(
                         () -> assets.prompt(call.caller(), name, selector), tasks)
-                .thenApply(
-                        prompt ->
-                                prompt.hasMd5(md5)
-                                        ? RpcResponses.refused(
-                                                call,
-                                                NOT_MODIFIED,
-                                                "the prompt has not changed",
-                                                _ -> {})
-                                        : RpcResponses.ok(
-                                                call, json -> json.message("promptInfo", prompt)))
+                .thenApply(prompt -> response(call, prompt, md5))
                 .exceptionally(failure -> RpcResponses.failed(call, failure));
+    }
+
+    private static Payload response(RpcCall call, Prompt prompt, String md5) {
+        return prompt.hasMd5(md5)
+                ? RpcResponses.refused(call, NOT_MODIFIED, "the prompt has not changed", _ -> {})
+                : RpcResponses.ok(call, json -> json.message("promptInfo", prompt));
     }
 }

@@ -14,7 +14,6 @@ import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ClusterView.Cluster;
 import dev.pharos.server.spi.cluster.ClusterView.Node;
 import dev.pharos.server.spi.cluster.Maintenance.MoveProgress;
-import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.cluster.RaftRole;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -267,20 +266,15 @@ public final class Redirects implements AutoCloseable {
      * request.
      */
     CompletionStage<Payload> refuse(RpcCall call, Throwable failure) {
-        Optional<Fault> staleReason =
-                StageFailures.fault(failure)
-                        .filter(
-                                fault ->
-                                        fault instanceof Fault.NoLeader
-                                                || fault instanceof Fault.Unavailable);
-        Optional<Redirect> redirect = staleReason.flatMap(_ -> redirect(call.client()));
-        if (redirect.isEmpty()) {
+        Fault fault = StageFailures.fault(failure).orElse(null);
+        boolean isStale = fault instanceof Fault.NoLeader || fault instanceof Fault.Unavailable;
+        Optional<Redirect> redirect = isStale ? redirect(call.client()) : Optional.empty();
+        if (fault == null || redirect.isEmpty()) {
             return CompletableFuture.completedStage(RpcResponses.failed(call, failure));
         }
         if (!redirect.get().isSent()) {
             return CompletableFuture.failedStage(
-                    new RequestRefusedException(
-                            RECONNECT, call.client().message(staleReason.orElseThrow())));
+                    new RequestRefusedException(RECONNECT, call.client().message(fault)));
         }
         CompletableFuture<Payload> late = new CompletableFuture<>();
         runtime.after(
@@ -377,12 +371,7 @@ public final class Redirects implements AutoCloseable {
     }
 
     private static boolean canServe(Node node) {
-        return node.liveness() == PeerLiveness.UP
-                && node.problem().isEmpty()
-                && node.status()
-                        .map(ClusterView.RaftStatus::role)
-                        .filter(role -> role == RaftRole.LEADER || role == RaftRole.FOLLOWER)
-                        .isPresent();
+        return node.isFit(RaftRole.LEADER) || node.isFit(RaftRole.FOLLOWER);
     }
 
     private static boolean hasOwnHost(Cluster cluster, NodeAddress address) {

@@ -63,13 +63,11 @@ public final class PushStatistics implements PushCounter {
                 .number("total", all)
                 .number("ratio", all == 0 ? 0f : (float) arrived / all);
         if (isDetailed) {
+            long average = arrived == 0 ? -1 : costMillis.get() / arrived;
+            long max = costMaxMillis.get();
             json.object(
                     "detail",
-                    detail ->
-                            detail.number(
-                                            "avgPushCost",
-                                            arrived == 0 ? -1 : costMillis.get() / arrived)
-                                    .number("maxPushCost", costMaxMillis.get()));
+                    costs -> costs.number("avgPushCost", average).number("maxPushCost", max));
         }
         json.flag("reset", isReset);
     }

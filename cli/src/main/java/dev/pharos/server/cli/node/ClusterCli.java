@@ -186,11 +186,8 @@ public final class ClusterCli {
                 properties.load(reader);
             }
         }
-        String set =
-                System.getenv()
-                        .getOrDefault(
-                                VARIABLE,
-                                properties.getProperty(SettingKeys.CLUSTER_SECRET.name(), ""));
+        String inFile = properties.getProperty(SettingKeys.CLUSTER_SECRET.name(), "");
+        String set = System.getenv().getOrDefault(VARIABLE, inFile);
         ClusterSecretFile made = new ClusterSecretFile(data);
         Optional<String> kept = made.read();
         if (set.equals(SettingKeys.SECRET_MADE) && kept.isEmpty()) {

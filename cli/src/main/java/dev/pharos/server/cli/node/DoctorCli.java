@@ -234,10 +234,9 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
             Thread.sleep(POLL);
             health = source.read();
         }
-        return Stream.concat(
-                        ReportedFinding.of(unexplained(health, place).stream().toList()).stream(),
-                        ReportedFinding.in(health).stream())
-                .toList();
+        List<ReportedFinding> own =
+                ReportedFinding.of(unexplained(health, place).stream().toList());
+        return Stream.concat(own.stream(), ReportedFinding.in(health).stream()).toList();
     }
 
     private JsonObject health(NodeClient node) throws IOException {

@@ -155,15 +155,15 @@ public record ClusterFindings(ClusterObservation observation) {
      */
     public Finding copy(SeedStatus seed) {
         NodeId id = observation.self().id();
-        return seed.isOf(id)
-                ? FindingKind.FOLDER_COPIED.at(seed.seed()).with("id", id).with("other", THIS_NODE)
-                : FindingKind.FOLDER_COPIED
-                        .at(observation.ownAddress())
-                        .with("id", id)
-                        .with(
-                                "other",
-                                new Phrase("another node that is connected to {node}")
-                                        .with("node", seed.seed()));
+        if (seed.isOf(id)) {
+            return folderCopied(seed.seed(), id, THIS_NODE);
+        }
+        Phrase other = new Phrase("another node that is connected to {node}");
+        return folderCopied(observation.ownAddress(), id, other.with("node", seed.seed()));
+    }
+
+    private static Finding folderCopied(Object place, NodeId id, Phrase other) {
+        return FindingKind.FOLDER_COPIED.at(place).with("id", id).with("other", other);
     }
 
     /** Returns a warning if two entries of the node list lead to the same node id. */
@@ -175,17 +175,15 @@ public record ClusterFindings(ClusterObservation observation) {
             }
             Handshake handshake = seed.handshake().orElseThrow();
             SeedStatus other = first.putIfAbsent(handshake.id(), seed);
-            if (other != null) {
-                return Optional.of(
-                        handshake.isSameRun(other.handshake().orElseThrow())
-                                ? SeedList.listedTwice(
-                                        observation.seedList().source(),
-                                        List.of(other.seed(), seed.seed()))
-                                : FindingKind.FOLDER_COPIED
-                                        .at(seed.seed())
-                                        .with("id", handshake.id())
-                                        .with("other", SPACED.with("node", other.seed())));
+            if (other == null) {
+                continue;
             }
+            if (handshake.isSameRun(other.handshake().orElseThrow())) {
+                List<SeedNode> entries = List.of(other.seed(), seed.seed());
+                return Optional.of(SeedList.listedTwice(observation.seedList().source(), entries));
+            }
+            Phrase original = SPACED.with("node", other.seed());
+            return Optional.of(folderCopied(seed.seed(), handshake.id(), original));
         }
         return Optional.empty();
     }
@@ -229,17 +227,15 @@ public record ClusterFindings(ClusterObservation observation) {
      */
     private Optional<Finding> trouble(SeedStatus seed) {
         NodeAddress node = seed.seed().address();
-        return seed.report()
-                .filter(_ -> !seed.hasRefusedStore() && !namesOwnOutage(seed))
-                .map(NodeReport::trouble)
-                .filter(trouble -> !trouble.equals(NodeTrouble.NONE) && observation.hasLeader())
-                .map(
-                        trouble ->
-                                trouble.isDrain()
-                                        ? FindingKind.NODE_DRAINING.at(node)
-                                        : FindingKind.NODE_IN_TROUBLE
-                                                .at(node)
-                                                .with("trouble", trouble.text()));
+        NodeTrouble trouble = seed.report().map(NodeReport::trouble).orElse(NodeTrouble.NONE);
+        boolean isExplained = seed.hasRefusedStore() || namesOwnOutage(seed);
+        if (trouble.equals(NodeTrouble.NONE) || isExplained || !observation.hasLeader()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                trouble.isDrain()
+                        ? FindingKind.NODE_DRAINING.at(node)
+                        : FindingKind.NODE_IN_TROUBLE.at(node).with("trouble", trouble.text()));
     }
 
     private static boolean namesOwnOutage(SeedStatus seed) {

@@ -71,11 +71,8 @@ public final class NodeReports implements PeerNetwork.MessageHandler {
     @Override
     public CompletionStage<byte[]> answer(NodeId from, byte[] message) {
         try {
-            NodeReport report =
-                    NodeReport.decode(
-                            message,
-                            Optional.ofNullable(receivedReports.get(from))
-                                    .map(last -> last.report.seeds()));
+            Optional<ReceivedReport> last = Optional.ofNullable(receivedReports.get(from));
+            NodeReport report = NodeReport.decode(message, last.map(one -> one.report.seeds()));
             if (receivedReports.size() >= KEPT_MAX) {
                 long since = runtime.steadyMillis() - maxAge.toMillis();
                 receivedReports.values().removeIf(one -> one.atMillis < since);

@@ -63,10 +63,8 @@ final class DnsListener {
             DnsSettings settings, NamespaceService namespaces, NamingStateMachine naming) {
         try {
             return settings.namespaces().stream()
-                    .filter(
-                            one ->
-                                    namespaces.findAny(one).isEmpty()
-                                            && naming.services(one).isEmpty())
+                    .filter(one -> namespaces.findAny(one).isEmpty())
+                    .filter(one -> naming.services(one).isEmpty())
                     .map(one -> FindingKind.DNS_NAMESPACE_UNKNOWN.at(one.id()))
                     .toList();
         } catch (FaultException _) {

@@ -83,24 +83,22 @@ final class LoginFeatures {
     private void watchAccounts(Optional<ProviderLogins> signOn) {
         var expiry = new TokenExpiryWatch(accounts.accountLog()::view, node.findings);
         Runnable checkExpiry = () -> expiry.check(runtime.millis());
-        node.state
-                .of(AccessState.SUBJECT)
-                .setListener(
-                        (before, after) -> {
-                            if (before.tokens() != after.tokens()) {
-                                runtime.tasks().execute(checkExpiry);
-                                // A revocation adds an audit entry, but the frequent updates of the
-                                // last use do not.
-                                if (before.lastEntry() != after.lastEntry()) {
-                                    runtime.tasks().execute(payloads::closeRevoked);
-                                }
-                            }
-                            if (before.users() != after.users()
-                                    || before.permissions() != after.permissions()) {
-                                signOn.ifPresent(
-                                        logins -> runtime.tasks().execute(logins::checkRights));
-                            }
-                        });
+        var machine = node.state.of(AccessState.SUBJECT);
+        machine.setListener(
+                (before, after) -> {
+                    if (before.tokens() != after.tokens()) {
+                        runtime.tasks().execute(checkExpiry);
+                        // A revocation adds an audit entry, but the frequent updates of the
+                        // last use do not.
+                        if (before.lastEntry() != after.lastEntry()) {
+                            runtime.tasks().execute(payloads::closeRevoked);
+                        }
+                    }
+                    if (before.users() != after.users()
+                            || before.permissions() != after.permissions()) {
+                        signOn.ifPresent(logins -> runtime.tasks().execute(logins::checkRights));
+                    }
+                });
         timer.startNow(runtime, EXPIRY_CHECKS, checkExpiry);
         signOn.ifPresent(ProviderLogins::checkRights);
     }

@@ -3,6 +3,7 @@ package dev.pharos.server.bootstrap.node;
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.lock.LockState;
 import dev.pharos.server.api.console.LockEndpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.http.HttpResponse;
@@ -83,10 +84,8 @@ public final class NodeAssembly implements AutoCloseable {
             Webhooks webhooks = new Webhooks(node);
             Links links = new Links(node, loops);
             List<Operation> features = new ArrayList<>(new LoginFeatures(node, payloads).start());
-            features.addAll(
-                    Operation.of(
-                            "Encryption",
-                            node.encryption.start(node, links.service::checkDecryption)));
+            Endpoints encryption = node.encryption.start(node, links.service::checkDecryption);
+            features.addAll(Operation.of("Encryption", encryption));
             features.addAll(Operation.of("Trends", new Trends(node, payloads).start()));
             LockFacts.Peers lockPeers =
                     node.cluster

@@ -30,6 +30,7 @@ import dev.pharos.server.state.NamingStateMachine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -229,14 +230,10 @@ public final class InstanceService {
     public CompletionStage<Void> adjust(Caller caller, AdjustOverride command) {
         writer.requireWrite(caller, command.service());
         Instance.Address target = command.target();
-        Instance known =
-                stateMachine
-                        .findConclusively(command.service())
-                        .flatMap(view -> view.value().find(target))
-                        .orElseThrow(
-                                () ->
-                                        FaultException.notFound(
-                                                Topic.INSTANCE, target.ip() + ":" + target.port()));
+        Instance known = view(command.service()).value().find(target).orElse(null);
+        if (known == null) {
+            throw FaultException.notFound(Topic.INSTANCE, target.ip() + ":" + target.port());
+        }
         Instance weighted = known.withWeight(command.weight().orElse(known.weight()));
         FaultException.throwIfPresent(
                 validator.addedMetadata(weighted, command.metadata().orElseGet(TreeMap::new)));
@@ -377,14 +374,12 @@ public final class InstanceService {
         if (ignoresDisconnects) {
             return;
         }
+        Runnable retry = () -> disconnect(connection, moves);
         CompletionStage<Void> done =
                 writer.append(new Disconnect(connection, moves, runtime.steadyMillis()));
         done.exceptionally(
                 _ -> {
-                    runtime.after(
-                            DISCONNECT_RETRY_DELAY,
-                            runtime.tasks(),
-                            () -> disconnect(connection, moves));
+                    runtime.after(DISCONNECT_RETRY_DELAY, runtime.tasks(), retry);
                     return null;
                 });
     }
@@ -518,14 +513,11 @@ public final class InstanceService {
     }
 
     private static HeartbeatRequest.Response answer(boolean known, Optional<Instance> instance) {
+        Map<String, String> metadata = instance.isPresent() ? instance.get().metadata() : Map.of();
         OptionalLong interval =
-                instance.map(Instance::metadata)
-                        .filter(metadata -> metadata.containsKey(HeartbeatPolicy.INTERVAL_KEY))
-                        .map(
-                                metadata ->
-                                        OptionalLong.of(
-                                                HeartbeatPolicy.of(metadata).intervalMillis()))
-                        .orElse(OptionalLong.empty());
+                metadata.containsKey(HeartbeatPolicy.INTERVAL_KEY)
+                        ? OptionalLong.of(HeartbeatPolicy.of(metadata).intervalMillis())
+                        : OptionalLong.empty();
         return new HeartbeatRequest.Response(known, interval);
     }
 

@@ -53,11 +53,9 @@ public record NamingSettingsService(NamingWriter writer, NamingStateMachine stat
     /** Checks the caller's right and the value, and returns the value in its normalized form. */
     private String checked(Caller caller, NamingSetting setting, String value) {
         writer.access().requireAdmin(caller, new Phrase("the naming settings"));
-        FaultException.requireAtMost(setting.wireName(), value.length(), VALUE_MAX);
+        String name = setting.wireName();
+        FaultException.requireAtMost(name, value.length(), VALUE_MAX);
         return setting.parse(value)
-                .orElseThrow(
-                        () ->
-                                FaultException.invalid(
-                                        setting.wireName(), value, setting.expected()));
+                .orElseThrow(() -> FaultException.invalid(name, value, setting.expected()));
     }
 }

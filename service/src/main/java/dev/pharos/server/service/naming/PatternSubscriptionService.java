@@ -87,19 +87,16 @@ public final class PatternSubscriptionService<N> {
             PushDispatcher dispatcher,
             NamingStateMachine services,
             Limits limits) {
+        Function<Namespace, Stream<ServiceName>> in =
+                namespace ->
+                        services.services(namespace).stream()
+                                .map(EncodedValue::value)
+                                .filter(view -> !view.instances().isEmpty())
+                                .map(ServiceView::name);
+        Predicate<ServiceName> exist = name -> !services.instances(name).isEmpty();
+        Names<ServiceName> names = new Names<>(services::requireCaughtUp, in, exist, Resource::of);
         return new PatternSubscriptionService<>(
-                access,
-                dispatcher.servicePatterns(),
-                new Names<>(
-                        services::requireCaughtUp,
-                        namespace ->
-                                services.services(namespace).stream()
-                                        .map(EncodedValue::value)
-                                        .filter(view -> !view.instances().isEmpty())
-                                        .map(ServiceView::name),
-                        name -> !services.instances(name).isEmpty(),
-                        Resource::of),
-                limits);
+                access, dispatcher.servicePatterns(), names, limits);
     }
 
     /**
@@ -111,18 +108,14 @@ public final class PatternSubscriptionService<N> {
             PushDispatcher dispatcher,
             ConfigStateMachine configs,
             Limits limits) {
-        return new PatternSubscriptionService<>(
-                access,
-                dispatcher.configPatterns(),
-                new Names<>(
-                        configs::requireCaughtUp,
-                        namespace ->
-                                configs.configs(namespace).stream()
-                                        .flatMap(view -> view.value().formal().stream())
-                                        .map(Configuration::key),
-                        key -> configs.formal(key).isPresent(),
-                        Resource::of),
-                limits);
+        Function<Namespace, Stream<ConfigKey>> in =
+                namespace ->
+                        configs.configs(namespace).stream()
+                                .flatMap(view -> view.value().formal().stream())
+                                .map(Configuration::key);
+        Predicate<ConfigKey> exist = key -> configs.formal(key).isPresent();
+        Names<ConfigKey> names = new Names<>(configs::requireCaughtUp, in, exist, Resource::of);
+        return new PatternSubscriptionService<>(access, dispatcher.configPatterns(), names, limits);
     }
 
     /**

@@ -67,12 +67,8 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
         return switch (command) {
             case Persist(ServiceName service, Instance instance) ->
                     ofInstance(service, instance, bytes);
-            case AdjustOverride adjust ->
-                    ofOverride(
-                            bytes,
-                            adjust.service(),
-                            List.of(adjust.target()),
-                            adjust.metadata().orElseGet(TreeMap::new));
+            case AdjustOverride(var service, var target, _, _, var metadata) ->
+                    ofOverride(bytes, service, List.of(target), metadata.orElseGet(TreeMap::new));
             case OverrideInstances all ->
                     ofOverride(bytes, all.service(), all.targets(), all.override().metadata());
             case MergeMetadata merge ->

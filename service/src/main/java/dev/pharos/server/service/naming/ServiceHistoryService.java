@@ -89,9 +89,8 @@ public record ServiceHistoryService(
         Map<Place, List<Entry>> accounts = new LinkedHashMap<>();
         for (NodeAnswer<List<Removal>> answer : answers) {
             for (Removal one : known(answer)) {
-                accounts.computeIfAbsent(
-                                new Place(one.service(), one.event().address()),
-                                _ -> new ArrayList<>())
+                Place place = new Place(one.service(), one.event().address());
+                accounts.computeIfAbsent(place, _ -> new ArrayList<>())
                         .add(new Entry(one.event(), answer.address()));
             }
         }

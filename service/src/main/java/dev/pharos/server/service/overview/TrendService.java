@@ -3,6 +3,7 @@ package dev.pharos.server.service.overview;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Resource;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.layout.InternalConfig;
@@ -19,7 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
@@ -104,14 +107,9 @@ public record TrendService(
     public Trends trends(Caller caller, long firstMinute) {
         ClusterView.Cluster cluster = view.now();
         var own = CompletableFuture.completedStage(here.since(firstMinute));
-        var answers =
-                StageFailures.await(
-                        NodeAnswer.askAll(
-                                cluster,
-                                id ->
-                                        id.equals(cluster.self())
-                                                ? own
-                                                : peers.since(id, firstMinute)));
+        Function<NodeId, CompletionStage<List<TrendSample>>> ask =
+                id -> id.equals(cluster.self()) ? own : peers.since(id, firstMinute);
+        var answers = StageFailures.await(NodeAnswer.askAll(cluster, ask));
         Map<Long, List<TrendSample>> samples = new TreeMap<>();
         for (var answer : answers) {
             for (TrendSample sample : answer.value().orElse(List.of())) {

@@ -86,14 +86,11 @@ public interface ClusterView {
          * </ul>
          */
         private boolean followsLivingLeader(Node follower) {
-            return follower.status()
-                    .flatMap(RaftStatus::leader)
-                    .flatMap(this::find)
-                    .filter(
-                            leader ->
-                                    leader.liveness() == PeerLiveness.UP
-                                            || leader.since().compareTo(LEADER_LOSS_KNOWN) > 0)
-                    .isPresent();
+            Node leader =
+                    follower.status().flatMap(RaftStatus::leader).flatMap(this::find).orElse(null);
+            return leader != null
+                    && (leader.liveness() == PeerLiveness.UP
+                            || leader.since().compareTo(LEADER_LOSS_KNOWN) > 0);
         }
 
         /** Returns the ids of the other nodes, as far as they are known. */

@@ -50,12 +50,6 @@ public final class NamingJson {
         return clusters;
     }
 
-    public static InstanceCluster cluster(ServiceView view, String name) {
-        return view.definitionOrDefault()
-                .clusters()
-                .getOrDefault(name, InstanceCluster.withDefaults(name));
-    }
-
     public static Selector selector(Optional<String> text) {
         if (text.isEmpty()) {
             return Selector.NONE;

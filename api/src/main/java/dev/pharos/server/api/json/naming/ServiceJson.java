@@ -69,11 +69,11 @@ public final class ServiceJson {
      */
     public static byte[] grpcEnd(
             EncodedValue<ServiceView> view, String clusters, boolean healthyOnly) {
+        Variant variant = new Variant(Protocol.GRPC, clusters, healthyOnly);
         return view.encoded(
-                new Variant(Protocol.GRPC, clusters, healthyOnly),
+                variant,
                 value -> {
-                    byte[] service =
-                            members(value, new Variant(Protocol.GRPC, clusters, healthyOnly));
+                    byte[] service = members(value, variant);
                     byte[] end = Arrays.copyOfRange(service, 1, service.length + 1);
                     end[end.length - 1] = '}';
                     return end;
