@@ -56,7 +56,7 @@ public record Capacity(int quota, int contentMax, int aggregatesMax, int aggrega
                     && aggregateMax.isEmpty();
         }
 
-        Capacity of(Capacity before) {
+        public Capacity of(Capacity before) {
             return new Capacity(
                     quota.orElse(before.quota()),
                     contentMax.orElse(before.contentMax()),

@@ -83,11 +83,10 @@ final class ConfigHistory {
      * form.
      */
     void replace(ConfigKey key, Replacements replacements) {
-        rows.computeIfPresent(
-                key,
-                (_, all) ->
-                        HistoryRows.of(
-                                all.stream().map(row -> replace(row, replacements)).toList()));
+        if (rows.containsKey(key)) {
+            List<HistoryRow> all = of(key).stream().map(row -> replace(row, replacements)).toList();
+            rows.put(key, HistoryRows.of(all));
+        }
     }
 
     private HistoryRow replace(HistoryRow row, Replacements replacements) {

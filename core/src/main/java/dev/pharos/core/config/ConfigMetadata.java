@@ -21,18 +21,28 @@ public record ConfigMetadata(
         Optional<String> effect,
         Optional<String> schema) {
     public static final ConfigMetadata NONE =
-            new ConfigMetadata(
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty());
+            of(Optional.empty(), Optional.empty(), Optional.empty());
 
     private static final int SCHEMA_BRIEF_MAX = 256;
 
     public ConfigMetadata {
         tags = tags.map(List::copyOf);
+    }
+
+    /** Returns metadata without the fields {@code use}, {@code effect} and {@code schema}. */
+    public static ConfigMetadata of(
+            Optional<String> app, Optional<List<String>> tags, Optional<String> desc) {
+        return new ConfigMetadata(
+                app, tags, desc, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    public ConfigMetadata withAppAndTags(Optional<String> newApp, Optional<List<String>> newTags) {
+        return new ConfigMetadata(newApp, newTags, desc, use, effect, schema);
+    }
+
+    /** Returns the tags as one comma-separated text. */
+    public Optional<String> joinedTags() {
+        return tags.map(all -> String.join(",", all));
     }
 
     /** Returns the memory that the metadata uses, in bytes. */
@@ -92,7 +102,6 @@ public record ConfigMetadata(
      * tags}, they are taken from {@code before}.
      */
     public ConfigMetadata mergedOver(ConfigMetadata before) {
-        return new ConfigMetadata(
-                app.or(before::app), tags.or(before::tags), desc, use, effect, schema);
+        return withAppAndTags(app.or(before::app), tags.or(before::tags));
     }
 }

@@ -388,11 +388,8 @@ public final class ConfigState {
         List<GrayRelease> grays = without(before.grays(), rule.name());
         grays.add(fresh);
         set(publish.key(), before.formal(), grays);
-        record(
-                old.isPresent() ? Operation.UPDATE : Operation.INSERT,
-                publish.key(),
-                old.orElse(fresh),
-                stamp);
+        Operation operation = old.isPresent() ? Operation.UPDATE : Operation.INSERT;
+        record(operation, publish.key(), old.orElse(fresh), stamp);
     }
 
     private ConfigOutcome remove(Remove remove) {

@@ -38,9 +38,8 @@ public record ConfigView(
     public Optional<SelectedVersion> select(ConfigReader reader) {
         for (GrayRelease gray : grays) {
             if (gray.rule().matches(reader)) {
-                return Optional.of(
-                        new SelectedVersion(
-                                gray.content(), Optional.of(gray), gray.modified().atMillis()));
+                long millis = gray.modified().atMillis();
+                return Optional.of(new SelectedVersion(gray.content(), Optional.of(gray), millis));
             }
         }
         if (reader.requiresTag() && reader.tag().isPresent()) {

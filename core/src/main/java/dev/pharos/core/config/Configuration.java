@@ -19,7 +19,7 @@ public record Configuration(
         AuditStamp created,
         AuditStamp modified) {
 
-    Configuration with(ConfigContent other) {
+    public Configuration with(ConfigContent other) {
         return new Configuration(key, id, other, metadata, created, modified);
     }
 

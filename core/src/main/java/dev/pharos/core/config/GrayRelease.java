@@ -29,7 +29,7 @@ public record GrayRelease(
                 + modified.author().bytes();
     }
 
-    GrayRelease with(ConfigContent other) {
+    public GrayRelease with(ConfigContent other) {
         return new GrayRelease(rule, id, other, app, created, modified);
     }
 

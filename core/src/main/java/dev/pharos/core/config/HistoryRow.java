@@ -47,6 +47,15 @@ public record HistoryRow(
         public String letter() {
             return letter;
         }
+
+        public static Optional<Operation> ofLetter(String letter) {
+            for (Operation operation : values()) {
+                if (operation.letter.equals(letter)) {
+                    return Optional.of(operation);
+                }
+            }
+            return Optional.empty();
+        }
     }
 
     /**
@@ -117,5 +126,10 @@ public record HistoryRow(
 
     private static <T> T shared(T mine, T others) {
         return mine.equals(others) ? others : mine;
+    }
+
+    /** Returns the name of the gray release, or an empty string for the formal version. */
+    public String grayName() {
+        return gray.map(GrayRelease.Rule::name).orElse("");
     }
 }

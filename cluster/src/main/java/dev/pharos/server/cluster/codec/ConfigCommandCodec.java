@@ -30,8 +30,7 @@ final class ConfigCommandCodec {
     private static final int OF_GROUP = 1;
     private static final int OF_NAMESPACE = 2;
 
-    static final Format<Capacity.Scope> SCOPE =
-            Format.of(ConfigCommandCodec::scope, ConfigCommandCodec::scope);
+    static final Format<Capacity.Scope> SCOPE = scopes();
     static final Format<Replacements> REPLACEMENTS =
             Format.list(ConfigCommandCodec::replacement)
                     .convert(Replacements::new, Replacements::all);
@@ -204,23 +203,16 @@ final class ConfigCommandCodec {
                 io.text(Replacement::text));
     }
 
-    private static void scope(ByteWriter out, Capacity.Scope scope) {
-        out.int8(
-                switch (scope.kind()) {
-                    case GROUP -> OF_GROUP;
-                    case NAMESPACE -> OF_NAMESPACE;
-                });
-        out.text(scope.name());
+    private static Format<Capacity.Scope> scopes() {
+        Variants<Capacity.Scope> all = new Variants<>("a capacity of the unknown kind");
+        addScope(all, OF_GROUP, Capacity.Kind.GROUP);
+        addScope(all, OF_NAMESPACE, Capacity.Kind.NAMESPACE);
+        return all.format();
     }
 
-    private static Capacity.Scope scope(ByteReader in) {
-        int kind = in.int8();
-        return new Capacity.Scope(
-                switch (kind) {
-                    case OF_GROUP -> Capacity.Kind.GROUP;
-                    case OF_NAMESPACE -> Capacity.Kind.NAMESPACE;
-                    default -> throw in.broken("a capacity of the unknown kind " + kind);
-                },
-                in.text());
+    private static void addScope(Variants<Capacity.Scope> all, int number, Capacity.Kind kind) {
+        Format<Capacity.Scope> format =
+                io -> new Capacity.Scope(kind, io.text(Capacity.Scope::name));
+        all.addIf(number, Capacity.Scope.class, scope -> scope.kind() == kind, format);
     }
 }

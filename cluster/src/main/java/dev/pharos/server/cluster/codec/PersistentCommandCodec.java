@@ -136,11 +136,7 @@ final class PersistentCommandCodec {
         String word = in.text();
         return NamingSetting.find(word)
                 .orElseThrow(
-                        () ->
-                                in.broken(
-                                        "the unknown naming setting "
-                                                + word
-                                                + " (written by a newer release of Pharos)"));
+                        () -> in.broken("the unknown naming setting " + word + Subjects.NEWER));
     }
 
     private static InstanceOverride override(Fields<InstanceOverride> io) {

@@ -257,12 +257,8 @@ public final class StateSnapshotCodec {
 
     private static HistoryRow.Operation operation(ByteReader in) {
         String letter = in.word();
-        for (HistoryRow.Operation operation : HistoryRow.Operation.values()) {
-            if (operation.letter().equals(letter)) {
-                return operation;
-            }
-        }
-        throw in.broken("a history row with the unknown operation " + letter);
+        return HistoryRow.Operation.ofLetter(letter)
+                .orElseThrow(() -> in.broken("a history row with the unknown operation " + letter));
     }
 
     private static NamespaceDefinition namespace(Fields<NamespaceDefinition> io) {

@@ -24,7 +24,7 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
                             LinkCodec.create()));
 
     private static final int NUMBERS = 256;
-    private static final String NEWER = " (written by a newer release of Pharos)";
+    static final String NEWER = " (written by a newer release of Pharos)";
 
     /** Throws {@code IllegalArgumentException} if two codecs use the same type or kind number. */
     public Subjects {

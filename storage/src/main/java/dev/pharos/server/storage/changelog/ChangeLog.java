@@ -356,12 +356,9 @@ public record ChangeLog(CommandCodec codec) {
                 "gmt_create < NOW() - INTERVAL '"
                         + KEPT_HOURS
                         + "' HOUR AND revision < ? ORDER BY revision";
-        int count =
-                session.update(
-                        session.dialect()
-                                .deleteSome("pharos_change", "revision", old, DELETED_AT_ONCE),
-                        end(session).revision());
-        return count == DELETED_AT_ONCE;
+        String delete =
+                session.dialect().deleteSome("pharos_change", "revision", old, DELETED_AT_ONCE);
+        return session.update(delete, end(session).revision()) == DELETED_AT_ONCE;
     }
 
     private static byte[] bytes(UUID id) {

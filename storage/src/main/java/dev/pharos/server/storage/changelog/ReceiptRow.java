@@ -21,12 +21,8 @@ public final class ReceiptRow {
      * was applied. Call this only while the change log is locked.
      */
     public static PublicationReceipt read(Session session) throws SQLException {
-        return session
-                .query(
-                        "SELECT revision, script FROM pharos_state WHERE id = " + ID,
-                        row -> new PublicationReceipt(row.number(1), row.number(2) != 0))
-                .stream()
-                .findFirst()
+        String sql = "SELECT revision, script FROM pharos_state WHERE id = " + ID;
+        return session.find(sql, row -> new PublicationReceipt(row.number(1), row.number(2) != 0))
                 .orElse(PublicationReceipt.NONE);
     }
 

@@ -109,17 +109,16 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
             return result;
         } catch (SQLException e) {
             Phrase reason = SqlErrors.phrase(e);
-            throw new FaultException(
-                    SqlErrors.DENIED.match(e)
-                            ? new Fault.Denied(
-                                    new Phrase("use"),
-                                    new Phrase("the table pharos_safeguard: {reason}")
-                                            .with("reason", reason))
-                            : new Fault.Unavailable(
-                                    new Phrase("the database {place} failed: {reason}")
-                                            .with("place", connector.place())
-                                            .with("reason", reason),
-                                    new Phrase("try again when the database is available")));
+            if (SqlErrors.DENIED.match(e)) {
+                throw FaultException.denied(
+                        new Phrase("use"),
+                        new Phrase("the table pharos_safeguard: {reason}").with("reason", reason));
+            }
+            throw FaultException.unavailable(
+                    new Phrase("the database {place} failed: {reason}")
+                            .with("place", connector.place())
+                            .with("reason", reason),
+                    new Phrase("try again when the database is available"));
         }
     }
 }

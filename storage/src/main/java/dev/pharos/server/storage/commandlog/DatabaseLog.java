@@ -168,20 +168,14 @@ public final class DatabaseLog implements DatabaseStore {
             // The import compares the data folder with the database, so the database must have been
             // loaded. Otherwise it would look empty.
             if (!applier.isCurrent()) {
+                Phrase unread = new Phrase("the database has not been read yet");
                 throw new PhrasedException(
                         new Phrase(
                                         "the data folder has {count} configurations that must be"
                                                 + " copied into the database before the node can"
                                                 + " start, but {reason}")
                                 .with("count", former.views().size())
-                                .with(
-                                        "reason",
-                                        refusal()
-                                                .map(Fault::phrase)
-                                                .orElse(
-                                                        new Phrase(
-                                                                "the database has not been read"
-                                                                        + " yet"))));
+                                .with("reason", refusal().map(Fault::phrase).orElse(unread)));
             }
             new DataFolderImport(former, bodies, policy)
                     .copyTo(this, writable, dependencies.replica());

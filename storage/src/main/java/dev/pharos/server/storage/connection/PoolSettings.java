@@ -6,6 +6,7 @@ import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.dialect.DatabaseAddress;
 import dev.pharos.server.storage.dialect.PooledDataSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 
@@ -40,11 +41,9 @@ public final class PoolSettings {
         properties.setProperty("minimumIdle", "0");
         properties.setProperty("initializationFailTimeout", "-1");
         properties.setProperty("poolName", "history");
-        settings.pool()
-                .forEach(
-                        (written, value) ->
-                                property(written)
-                                        .ifPresent(name -> properties.setProperty(name, value)));
+        for (Map.Entry<String, String> one : settings.pool().entrySet()) {
+            property(one.getKey()).ifPresent(name -> properties.setProperty(name, one.getValue()));
+        }
         GIVEN.forEach(properties::remove);
         DatabaseAddress address = DatabaseAddress.of(database);
         try {

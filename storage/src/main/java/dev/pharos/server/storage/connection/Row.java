@@ -43,15 +43,12 @@ public final class Row {
      * other rows.
      */
     Phrase describe() {
-        return values.get("data_id") instanceof String dataId
-                ? new Phrase(" of {key}")
-                        .with(
-                                "key",
-                                new ConfigKey(
-                                        Namespace.of(String.valueOf(values.get("tenant_id"))),
-                                        String.valueOf(values.get("group_id")),
-                                        dataId))
-                : Phrase.EMPTY;
+        if (!(values.get("data_id") instanceof String dataId)) {
+            return Phrase.EMPTY;
+        }
+        Namespace namespace = Namespace.of(String.valueOf(values.get("tenant_id")));
+        ConfigKey key = new ConfigKey(namespace, String.valueOf(values.get("group_id")), dataId);
+        return new Phrase(" of {key}").with("key", key);
     }
 
     long bytes() {

@@ -367,7 +367,13 @@ public final class Session implements AutoCloseable {
      * Returns the number in the first column of the first row, or empty if the query finds no row.
      */
     public Optional<Long> findNumber(String sql, @Nullable Object... values) throws SQLException {
-        return query(sql, row -> row.number(1), values).stream().findFirst();
+        return find(sql, row -> row.number(1), values);
+    }
+
+    /** Returns the first row of a query, if the query finds any rows. */
+    public <T> Optional<T> find(String sql, RowReader<T> reader, @Nullable Object... values)
+            throws SQLException {
+        return query(sql, reader, values).stream().findFirst();
     }
 
     /** Returns the number in the first column of the first row. The query must find a row. */

@@ -81,17 +81,15 @@ public final class TableColumns {
 
     /** Returns a message if a required table or key is missing, and otherwise empty. */
     public Optional<Phrase> lack() {
-        return REQUIRED.stream()
-                .filter(table -> !has(table))
-                .findFirst()
-                .map(
-                        table ->
-                                new Phrase(
-                                                "has no table {table} (expected: the tables of"
-                                                        + " Nacos; {remedy})")
-                                        .with("table", table)
-                                        .with("remedy", dialect().missingTablesRemedy()))
-                .or(this::missingKey);
+        for (String table : REQUIRED) {
+            if (!has(table)) {
+                return Optional.of(
+                        new Phrase("has no table {table} (expected: the tables of Nacos; {remedy})")
+                                .with("table", table)
+                                .with("remedy", dialect().missingTablesRemedy()));
+            }
+        }
+        return missingKey();
     }
 
     private Optional<Phrase> missingKey() {

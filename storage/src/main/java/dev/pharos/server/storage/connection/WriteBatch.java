@@ -165,11 +165,8 @@ public final class WriteBatch {
         for (MultiRowInsert rows : inserted.values()) {
             for (MultiRowInsert.Part part : rows.parts(dialect, bytesMax)) {
                 String variable = "ids" + given.size();
-                String sql =
-                        dialect.savingIds(
-                                part.statement().sql(),
-                                TableColumns.idColumn(rows.table()),
-                                variable);
+                String idColumn = TableColumns.idColumn(rows.table());
+                String sql = dialect.savingIds(part.statement().sql(), idColumn, variable);
                 all.add(new Statement(sql, part.statement().values()));
                 given.add(new GivenIds(variable, part.ids()));
                 for (int i = 0; i < part.ids().size(); i++) {

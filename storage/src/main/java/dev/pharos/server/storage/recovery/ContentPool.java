@@ -31,12 +31,11 @@ public final class ContentPool {
 
     public ContentPool(ConfigState.Snapshot state) {
         for (ConfigView view : state.views()) {
-            view.formal()
-                    .ifPresent(
-                            one -> {
-                                served.put(one.content().md5(), one.content());
-                                bytes += one.content().bytes();
-                            });
+            if (view.formal().isPresent()) {
+                ConfigContent content = view.formal().get().content();
+                served.put(content.md5(), content);
+                bytes += content.bytes();
+            }
         }
     }
 
@@ -48,13 +47,7 @@ public final class ContentPool {
     public Configuration add(Configuration config) {
         ConfigContent known = served.get(config.content().md5());
         if (known != null && known.equals(config.content())) {
-            return new Configuration(
-                    config.key(),
-                    config.id(),
-                    known,
-                    config.metadata(),
-                    config.created(),
-                    config.modified());
+            return config.with(known);
         }
         bytes += config.bytes();
         if (bytes > bytesMax) {

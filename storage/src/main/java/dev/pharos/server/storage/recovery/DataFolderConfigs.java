@@ -224,13 +224,7 @@ record DataFolderConfigs(
 
     static ConfigCommand publish(ConfigKey key, GrayRelease gray, Optional<Expected> expected) {
         ConfigMetadata metadata =
-                new ConfigMetadata(
-                        Optional.of(gray.app()),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty());
+                ConfigMetadata.of(Optional.of(gray.app()), Optional.empty(), Optional.empty());
         return new ConfigCommand.Publish(
                 key,
                 gray.content(),

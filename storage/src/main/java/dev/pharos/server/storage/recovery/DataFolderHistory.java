@@ -80,14 +80,13 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
                                 version.row().changed().author().user())
                         .flatMap(text -> session.dialect().refusal(text).stream())
                         .findFirst();
-        refusal.ifPresent(
-                reason ->
-                        LOG.warn(
-                                "history entry {} of {} was not copied into the database, because"
-                                        + " {}",
-                                version.row().number(),
-                                version.row().key(),
-                                reason));
+        if (refusal.isPresent()) {
+            LOG.warn(
+                    "history entry {} of {} was not copied into the database, because {}",
+                    version.row().number(),
+                    version.row().key(),
+                    refusal.get());
+        }
         return refusal.isEmpty();
     }
 }

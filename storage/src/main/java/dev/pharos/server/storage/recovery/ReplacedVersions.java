@@ -47,12 +47,10 @@ record ReplacedVersions(List<ConfigView> views, int removed) {
         Set<Version> kept = keptInHistory(served, tables);
         Set<ConfigKey> present = new HashSet<>();
         for (ConfigView view : tables.views()) {
-            view.formal()
-                    .ifPresent(
-                            formal -> {
-                                present.add(view.key());
-                                kept.add(version(formal));
-                            });
+            if (view.formal().isPresent()) {
+                present.add(view.key());
+                kept.add(version(view.formal().get()));
+            }
             view.grays().forEach(gray -> kept.add(version(view.key(), gray)));
         }
         BiPredicate<Version, ConfigContent> isLost =
@@ -94,11 +92,7 @@ record ReplacedVersions(List<ConfigView> views, int removed) {
         for (HistoryRow row : tables.history()) {
             if (row.operation() != HistoryRow.Operation.INSERT
                     && row.number() > newestKnown.getOrDefault(row.key(), 0L)) {
-                kept.add(
-                        new Version(
-                                row.key(),
-                                row.gray().map(GrayRelease.Rule::name).orElse(""),
-                                row.md5()));
+                kept.add(new Version(row.key(), row.grayName(), row.md5()));
             }
         }
         return kept;

@@ -102,13 +102,9 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
      */
     private static ConfigMetadata explicit(ConfigMetadata metadata) {
         ConfigMetadata given = metadata.withoutEmpty();
-        return new ConfigMetadata(
+        return given.withAppAndTags(
                 metadata.app().or(() -> Optional.of("")),
-                metadata.tags().or(() -> Optional.of(List.of())),
-                given.desc(),
-                given.use(),
-                given.effect(),
-                given.schema());
+                metadata.tags().or(() -> Optional.of(List.of())));
     }
 
     /** Returns the commands for namespaces and capacities. */
@@ -144,12 +140,11 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
                     .keySet()
                     .forEach(scope -> capacities.putIfAbsent(scope, Capacity.STANDARD));
         }
-        capacities.forEach(
-                (scope, capacity) -> {
-                    if (!capacity.equals(present.capacities().get(scope))) {
-                        commands.add(DataFolderConfigs.limit(scope, capacity));
-                    }
-                });
+        for (Map.Entry<Capacity.Scope, Capacity> one : capacities.entrySet()) {
+            if (!one.getValue().equals(present.capacities().get(one.getKey()))) {
+                commands.add(DataFolderConfigs.limit(one.getKey(), one.getValue()));
+            }
+        }
         return commands;
     }
 }

@@ -48,10 +48,9 @@ final class TableRewriter {
      */
     StateDifference compare(ConfigState.Snapshot wanted, boolean isExact) throws SQLException {
         try {
-            return new StateDifference(
-                    tables.load(session, head.revision(), new ContentPool(wanted)::add),
-                    wanted,
-                    isExact);
+            ConfigState.Snapshot present =
+                    tables.load(session, head.revision(), new ContentPool(wanted)::add);
+            return new StateDifference(present, wanted, isExact);
         } catch (ContentPool.FullException e) {
             throw new SQLException(e.getMessage(), e);
         }

@@ -76,14 +76,12 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
             connection.setAutoCommit(session.dialect().keepsSettings());
             return query.run(session);
         } catch (SQLException e) {
-            throw new FaultException(
-                    named.apply(
-                            new Fault.Unavailable(
-                                    new Phrase("the database cannot be read: {message}")
-                                            .with("message", SqlErrors.phrase(e)),
-                                    new Phrase(
-                                            "former versions are stored only in the database; try"
-                                                    + " again later"))));
+            Phrase cause =
+                    new Phrase("the database cannot be read: {message}")
+                            .with("message", SqlErrors.phrase(e));
+            Phrase remedy =
+                    new Phrase("former versions are stored only in the database; try again later");
+            throw new FaultException(named.apply(new Fault.Unavailable(cause, remedy)));
         }
     }
 

@@ -224,12 +224,10 @@ public record DatabaseInspector(Session session, TableColumns columns, Nacos33Ta
                                     + " false"));
         }
         ofZones().ifPresent(steps::add);
+        Phrase refusal = new Phrase("refuses configurations with {characters}");
         session.each(
                 session.dialect().refusedCharacters(),
-                row ->
-                        steps.add(
-                                new Phrase("refuses configurations with {characters}")
-                                        .with("characters", row.text(1))));
+                row -> steps.add(refusal.with("characters", row.text(1))));
         return steps;
     }
 

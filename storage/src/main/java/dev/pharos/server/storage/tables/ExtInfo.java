@@ -38,17 +38,15 @@ record ExtInfo(Map<String, String> members) {
         ConfigMetadata metadata = change.body().metadata();
         Map<String, Object> members = new LinkedHashMap<>();
         members.put(TYPE, row.type());
-        metadata.tags().ifPresent(tags -> members.put(TAGS, String.join(",", tags)));
+        metadata.joinedTags().ifPresent(text -> members.put(TAGS, text));
         metadata.desc().ifPresent(text -> members.put(DESC, text));
         metadata.use().ifPresent(text -> members.put(USE, text));
         metadata.effect().ifPresent(text -> members.put(EFFECT, text));
         metadata.schema().ifPresent(text -> members.put(SCHEMA, text));
-        row.gray()
-                .ifPresent(
-                        rule -> {
-                            members.put(GRAY_NAME, rule.name());
-                            members.put(GRAY_RULE, GrayRuleJson.write(rule));
-                        });
+        if (row.gray().isPresent()) {
+            members.put(GRAY_NAME, row.grayName());
+            members.put(GRAY_RULE, GrayRuleJson.write(row.gray().get()));
+        }
         members.put(USER, row.published().author().user());
         members.put(PUBLISHED, row.published().atMillis());
         members.values().removeIf(""::equals);

@@ -75,7 +75,9 @@ public record HistoryTable(TableColumns columns) {
     private HistoryRow read(ResultRow row, Map<Release, AuditStamp> published) throws SQLException {
         Release release = new Release(row.key(), row.text(6));
         ExtInfo info = ExtInfo.read(row.text(7));
-        HistoryRow.Operation operation = operation(row.text(8).strip());
+        HistoryRow.Operation operation =
+                HistoryRow.Operation.ofLetter(row.text(8).strip())
+                        .orElse(HistoryRow.Operation.UPDATE);
         AuditStamp changed =
                 new AuditStamp(
                         new Author(row.text(11), row.text(12)), columns.urlZone().millis(row, 13));
@@ -95,15 +97,6 @@ public record HistoryTable(TableColumns columns) {
                 row.optional(6).map(info::rule),
                 operation == HistoryRow.Operation.INSERT ? changed : info.published(previous),
                 changed);
-    }
-
-    private static HistoryRow.Operation operation(String letter) {
-        for (HistoryRow.Operation operation : HistoryRow.Operation.values()) {
-            if (operation.letter().equals(letter)) {
-                return operation;
-            }
-        }
-        return HistoryRow.Operation.UPDATE;
     }
 
     /**
@@ -133,8 +126,7 @@ public record HistoryTable(TableColumns columns) {
 
     /** Returns the content of a row. */
     Optional<HistoryRow.Body> body(Session session, long number) throws SQLException {
-        return session.query(selectBody() + " WHERE nid = ?", HistoryTable::body, number).stream()
-                .findFirst();
+        return session.find(selectBody() + " WHERE nid = ?", HistoryTable::body, number);
     }
 
     /**

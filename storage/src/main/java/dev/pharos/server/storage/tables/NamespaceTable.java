@@ -65,13 +65,8 @@ final class NamespaceTable {
 
     /** Returns the row of a namespace, and locks it. */
     List<NamespaceDefinition> lock(Session session, Namespace namespace) throws SQLException {
-        return session
-                .query(
-                        select + " WHERE kp = ? AND tenant_id = ? FOR UPDATE",
-                        this::read,
-                        KIND,
-                        namespace.id())
-                .stream()
+        String sql = select + " WHERE kp = ? AND tenant_id = ? FOR UPDATE";
+        return session.query(sql, this::read, KIND, namespace.id()).stream()
                 .filter(one -> one.namespace().equals(namespace))
                 .toList();
     }

@@ -127,11 +127,9 @@ final class OddRowSearch {
         String sql =
                 "SELECT COUNT(*), MIN(CONCAT(COALESCE(NULLIF(c.tenant_id, ''), 'public'), '/',"
                         + " COALESCE(c.group_id, ''), '/', c.data_id)) FROM ";
-        session
-                .query(sql + from, row -> new OddRows(kind, row.number(1), row.text(2), effect))
-                .stream()
+        session.find(sql + from, row -> new OddRows(kind, row.number(1), row.text(2), effect))
                 .filter(rows -> rows.count() > 0)
-                .forEach(found::add);
+                .ifPresent(found::add);
     }
 
     /** Reports the rows with these names, if there are any. The first row is the example. */

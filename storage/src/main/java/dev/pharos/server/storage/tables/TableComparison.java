@@ -144,11 +144,9 @@ public final class TableComparison {
                 && (row.length() < 0 || row.length() == MemorySize.utf8(content.text()))) {
             return false;
         }
-        return !session.query(
-                        "SELECT content FROM config_info WHERE id = ?",
-                        found -> found.text(1),
-                        ours.id())
-                .equals(List.of(content.text()));
+        String sql = "SELECT content FROM config_info WHERE id = ?";
+        List<String> stored = session.query(sql, found -> found.text(1), ours.id());
+        return !stored.equals(List.of(content.text()));
     }
 
     private static void put(Map<Item, String> items, ConfigKey key, List<GrayRelease> grays) {

@@ -137,9 +137,7 @@ public final class Tables {
     }
 
     private static GrayRelease typed(GrayRelease one, String type) {
-        var content = ConfigContent.of(one.content().text(), type, one.content().encryptedKey());
-        return new GrayRelease(
-                one.rule(), one.id(), content, one.app(), one.created(), one.modified());
+        return one.with(ConfigContent.of(one.content().text(), type, one.content().encryptedKey()));
     }
 
     /**
@@ -224,7 +222,7 @@ public final class Tables {
         boolean isOfRequest = set.publication() != 0;
         PublicationReceipt last =
                 isOfRequest ? ReceiptRow.read(to.session()) : PublicationReceipt.NONE;
-        Optional<Fault> refusal = state(1, views, List.of(), NO_CAPACITIES, last).refusal(set);
+        Optional<Fault> refusal = state(1, views, List.of(), last).refusal(set);
         if (refusal.isEmpty() && isOfRequest) {
             ReceiptRow.write(to.batch(), new PublicationReceipt(set.publication(), true));
         }
@@ -234,7 +232,7 @@ public final class Tables {
     private static WrittenChange cancel(Transaction to, CancelPublication cancel, long revision)
             throws SQLException {
         PublicationReceipt last = ReceiptRow.read(to.session());
-        ConfigState state = state(1, List.of(), List.of(), NO_CAPACITIES, last);
+        ConfigState state = state(1, List.of(), List.of(), last);
         ConfigOutcome outcome = state.apply(cancel);
         if (outcome instanceof ConfigOutcome.Refused) {
             return WrittenChange.refused(outcome);
@@ -264,11 +262,10 @@ public final class Tables {
             long revision,
             List<ConfigView> views,
             List<NamespaceDefinition> namespaces,
-            SortedMap<Capacity.Scope, Capacity> capacities,
             PublicationReceipt receipt) {
         ConfigState state = new ConfigState();
         Snapshot.Counters counters = new Snapshot.Counters(revision - 1, 0, 0);
-        state.restore(new Snapshot(counters, views, List.of(), namespaces, capacities, receipt));
+        state.restore(new Snapshot(counters, views, List.of(), namespaces, NO_CAPACITIES, receipt));
         return state;
     }
 
@@ -285,8 +282,7 @@ public final class Tables {
                         to.formal(key),
                         isGray ? gray.lock(to.session(), key) : List.of(),
                         revision - 1);
-        ConfigState state =
-                state(revision, List.of(before), List.of(), NO_CAPACITIES, PublicationReceipt.NONE);
+        ConfigState state = state(revision, List.of(before), List.of(), PublicationReceipt.NONE);
         ConfigOutcome outcome = state.apply(command);
         if (outcome instanceof ConfigOutcome.Refused) {
             return WrittenChange.refused(outcome);
@@ -334,8 +330,7 @@ public final class Tables {
             Transaction to, Namespace namespace, ConfigCommand command, long revision)
             throws SQLException {
         List<NamespaceDefinition> before = namespaces.lock(to.session(), namespace);
-        ConfigState state =
-                state(revision, List.of(), before, NO_CAPACITIES, PublicationReceipt.NONE);
+        ConfigState state = state(revision, List.of(), before, PublicationReceipt.NONE);
         ConfigOutcome outcome = state.apply(command);
         if (outcome instanceof ConfigOutcome.Refused) {
             return WrittenChange.refused(outcome);
@@ -351,19 +346,12 @@ public final class Tables {
         return done(revision, RowId.of(0), RowId.of(0), command);
     }
 
+    /** Needs no {@link ConfigState}, because a change of a capacity is never refused. */
     private WrittenChange limit(Transaction to, LimitCapacity command, long revision)
             throws SQLException {
         SortedMap<Capacity.Scope, Capacity> before = capacities.lock(to.session(), command.scope());
-        ConfigState state = state(revision, List.of(), List.of(), before, PublicationReceipt.NONE);
-        state.apply(command);
-        for (Map.Entry<Capacity.Scope, Capacity> entry : state.capacities().entrySet()) {
-            capacities.write(
-                    to.batch(),
-                    entry.getKey(),
-                    entry.getValue(),
-                    before.isEmpty(),
-                    command.atMillis());
-        }
+        Capacity now = command.update().of(before.getOrDefault(command.scope(), Capacity.STANDARD));
+        capacities.write(to.batch(), command.scope(), now, before.isEmpty(), command.atMillis());
         return done(revision, RowId.of(0), RowId.of(0), command);
     }
 }
