@@ -13,7 +13,6 @@ import dev.pharos.core.config.ConfigView.SelectedVersion;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Request;
@@ -133,10 +132,7 @@ public record ConfigContentEndpoints(ConfigService configs) implements Endpoints
         ConfigKey key = request.get(KEY);
         ConfigContent found =
                 configs.select(request.caller(), key, request.get(READER))
-                        .orElseThrow(
-                                () ->
-                                        FaultException.notFound(
-                                                new Phrase("configuration"), key.toString()))
+                        .orElseThrow(() -> FaultException.notFound(key))
                         .content();
         return ConfigResponses.asJson(Results.text(found.text()))
                 .withHeader("Config-Type", found.type())

@@ -43,8 +43,7 @@ final class ConfigInfoJson {
                 .text("encryptedDataKey", config.content().encryptedKey())
                 .textOrNull("createUser", ConfigJson.orNull(config.modified().author().user()))
                 .textOrNull("createIp", config.modified().author().ip())
-                .textOrNull(
-                        "configTags", config.metadata().tags().map(tags -> String.join(",", tags)));
+                .textOrNull("configTags", config.metadata().joinedTags());
     }
 
     /** Writes a gray release with its content and its rule. */
@@ -75,7 +74,7 @@ final class ConfigInfoJson {
         historyRow(json, row, withBody.body().content().md5(), withBody.body().metadata());
         json.text("content", withBody.body().content().text())
                 .text("encryptedDataKey", withBody.body().content().encryptedKey())
-                .text("grayName", row.gray().map(GrayRelease.Rule::name).orElse(""))
+                .text("grayName", row.grayName())
                 .text("extInfo", ConfigJson.extInfo(row, withBody.body().metadata()));
     }
 

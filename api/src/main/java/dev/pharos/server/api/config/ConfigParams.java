@@ -14,6 +14,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.service.config.ConfigSearch;
 import java.util.List;
 import java.util.Optional;
@@ -48,15 +49,7 @@ public final class ConfigParams {
     /**
      * The address and tag of the reading client. They decide which gray release the client gets.
      */
-    static final Param<ConfigReader> READER =
-            Param.of(
-                    r ->
-                            new ConfigReader(
-                                    r.ip(),
-                                    r.get(TAG).or(() -> r.get(CLIENT_TAG)),
-                                    r.get(TAG).isPresent()),
-                    TAG,
-                    CLIENT_TAG);
+    static final Param<ConfigReader> READER = Param.of(ConfigParams::reader, TAG, CLIENT_TAG);
 
     /**
      * The compare-and-set condition for publishing, read from the request headers. {@code If-Match}
@@ -91,11 +84,10 @@ public final class ConfigParams {
 
     private ConfigParams() {}
 
-    /** Returns metadata with only the fields that the console and change requests can edit. */
+    /** Returns metadata with only the fields that the console can edit. */
     public static ConfigMetadata metadata(
             Optional<String> app, Optional<List<String>> tags, Optional<String> desc) {
-        return new ConfigMetadata(
-                app, tags, desc, Optional.empty(), Optional.empty(), Optional.empty());
+        return ConfigMetadata.of(app, tags, desc);
     }
 
     /**
@@ -136,5 +128,10 @@ public final class ConfigParams {
         }
         String md5 = ifMatch.strip().replace("\"", "");
         return md5.isEmpty() ? Expected.ofNacos(casMd5) : Optional.of(new Expected(md5, true));
+    }
+
+    private static ConfigReader reader(Request r) {
+        Optional<String> tag = r.get(TAG);
+        return new ConfigReader(r.ip(), tag.or(() -> r.get(CLIENT_TAG)), tag.isPresent());
     }
 }

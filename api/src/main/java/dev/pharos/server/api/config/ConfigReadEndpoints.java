@@ -208,7 +208,7 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
     private HttpResponse detail(Request request) {
         Optional<Configuration> found = formal(request);
         if (found.isEmpty() && request.api() == Api.ADMIN_V3) {
-            throw FaultException.notFound(new Phrase("configuration"), request.get(KEY).toString());
+            throw FaultException.notFound(request.get(KEY));
         }
         String namespace = requestedTenant(request).orElse(request.get(KEY).namespace().id());
         return found.map(one -> Results.object(json -> ConfigInfoJson.detail(json, one, namespace)))
@@ -234,8 +234,7 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
     }
 
     private Optional<Configuration> formal(Request request) {
-        return configs.find(request.caller(), request.get(KEY))
-                .flatMap(view -> view.value().formal());
+        return configs.findFormal(request.caller(), request.get(KEY));
     }
 
     private Optional<GrayRelease> beta(Request request) {

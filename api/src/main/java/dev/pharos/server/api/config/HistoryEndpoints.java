@@ -121,13 +121,12 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
     }
 
     private HttpResponse change(Request request) {
-        return row(request)
-                .map(
-                        row -> {
-                            var after = configs.history().successor(request.caller(), row);
-                            return Results.object(json -> ConfigJson.change(json, row, after));
-                        })
-                .orElseGet(Results::none);
+        Optional<RowWithBody> row = row(request);
+        if (row.isEmpty()) {
+            return Results.none();
+        }
+        var after = configs.history().successor(request.caller(), row.get());
+        return Results.object(json -> ConfigJson.change(json, row.get(), after));
     }
 
     private HttpResponse previous(Request request) {

@@ -135,11 +135,10 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
 
     private static CompletionStage<HttpResponse> status(
             String query, CompletionStage<Map<String, String>> listeners) {
-        return listeners.thenApply(
-                found ->
-                        Results.object(
-                                json ->
-                                        json.text("queryType", query)
-                                                .texts("listenersStatus", found)));
+        return listeners.thenApply(found -> Results.object(json -> writeV3(json, query, found)));
+    }
+
+    private static void writeV3(JsonWriter json, String query, Map<String, String> found) {
+        json.text("queryType", query).texts("listenersStatus", found);
     }
 }

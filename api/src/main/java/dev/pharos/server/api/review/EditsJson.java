@@ -2,12 +2,12 @@ package dev.pharos.server.api.review;
 
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.api.config.ConfigParams;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.config.edit.ConfigEdit;
@@ -55,11 +55,8 @@ final class EditsJson {
                             new Phrase("one of {list}").with("list", String.join(", ", MEMBERS)));
                 }
             }
-            ConfigKey key =
-                    new ConfigKey(
-                            namespace,
-                            one.text("groupName", "DEFAULT_GROUP"),
-                            one.text("dataId", ""));
+            String group = one.text("groupName", "DEFAULT_GROUP");
+            ConfigKey key = new ConfigKey(namespace, group, one.text("dataId", ""));
 
             edits.add(edit(key, one));
         }
@@ -87,7 +84,7 @@ final class EditsJson {
                             one.text("content"),
                             one.text("type").filter(type -> !type.isBlank()).map(EditsJson::type),
                             one.text("encryptedDataKey"),
-                            ConfigParams.metadata(
+                            ConfigMetadata.of(
                                     one.text("appName").map(String::strip),
                                     one.text("configTags").map(CommaList::parse),
                                     one.text("desc").map(String::strip)),

@@ -41,14 +41,7 @@ public record RequestDetail(
                     outdated.contains(change.key()),
                     change.before().map(ChangedVersion::of),
                     change.after().map(ChangedVersion::of),
-                    change.problem()
-                            .map(
-                                    one ->
-                                            new Problem(
-                                                    one.format(),
-                                                    one.line(),
-                                                    one.column(),
-                                                    one.reasonText())));
+                    change.problem().map(Problem::of));
         }
     }
 
@@ -74,6 +67,10 @@ public record RequestDetail(
     /** A syntax error in a new content. Its line and column start at 1. */
     @JsonTypeName("SyntaxProblem")
     public record Problem(String format, int line, int column, Phrase reason) {
+        static Problem of(SyntaxProblem found) {
+            return new Problem(found.format(), found.line(), found.column(), found.reasonText());
+        }
+
         public SyntaxProblem found() {
             return new SyntaxProblem(format, line, column, reason.english());
         }

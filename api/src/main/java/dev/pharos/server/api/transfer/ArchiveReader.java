@@ -259,10 +259,8 @@ final class ArchiveReader {
             }
             String group = name.get().group();
             String dataId = name.get().dataId();
-            Map<String, String> item = new HashMap<>(Map.of("group", group, "dataId", dataId));
-            Optional.ofNullable(applications.get(ConfigArchive.applicationKey(group, dataId)))
-                    .ifPresent(app -> item.put("appName", app));
-            add(file, item);
+            String app = applications.getOrDefault(ConfigArchive.applicationKey(group, dataId), "");
+            add(file, Map.of("group", group, "dataId", dataId, "appName", app));
         }
     }
 

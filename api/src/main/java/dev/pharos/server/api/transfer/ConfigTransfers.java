@@ -204,19 +204,15 @@ public final class ConfigTransfers {
                 continue;
             }
             ConfigKey key = found.get().key();
-            entries.add(
-                    Entry.of(
-                            found.get(),
-                            one.group().orElse(key.group()),
-                            one.dataId().orElse(key.dataId())));
+            String group = one.group().orElse(key.group());
+            String dataId = one.dataId().orElse(key.dataId());
+            entries.add(Entry.of(found.get(), group, dataId));
             leftOut.addAll(grays(caller, found.get()));
         }
-        return entries.isEmpty()
-                ? TransferOutcome.refused(Refusal.EMPTY, remarks)
-                : TransferOutcome.of(
-                        Optional.empty(),
-                        imports.store(caller, target, entries, Progress.UNOBSERVED),
-                        remarks,
-                        leftOut);
+        if (entries.isEmpty()) {
+            return TransferOutcome.refused(Refusal.EMPTY, remarks);
+        }
+        var report = imports.store(caller, target, entries, Progress.UNOBSERVED);
+        return TransferOutcome.of(Optional.empty(), report, remarks, leftOut);
     }
 }

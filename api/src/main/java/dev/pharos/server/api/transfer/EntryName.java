@@ -19,12 +19,11 @@ record EntryName(String group, String dataId) {
         int slash = name.indexOf('/');
         boolean hasTwoParts =
                 slash > 0 && slash == name.lastIndexOf('/') && slash < name.length() - 1;
-        return hasTwoParts
-                ? Optional.of(
-                        new EntryName(
-                                decode(name.substring(0, slash)),
-                                decode(name.substring(slash + 1))))
-                : Optional.empty();
+        if (!hasTwoParts) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new EntryName(decode(name.substring(0, slash)), decode(name.substring(slash + 1))));
     }
 
     @Override

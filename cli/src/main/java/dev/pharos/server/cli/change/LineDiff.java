@@ -50,13 +50,9 @@ public final class LineDiff {
             int head = Arrays.mismatch(older.toArray(), newer.toArray());
             int tail = Arrays.mismatch(older.reversed().toArray(), newer.reversed().toArray());
             tail = Math.min(tail, Math.min(older.size(), newer.size()) - head);
-            return List.of(
-                    new Change(
-                            DeltaType.CHANGE,
-                            head,
-                            older.size() - tail,
-                            head,
-                            newer.size() - tail));
+            int olderEnd = older.size() - tail;
+            int newerEnd = newer.size() - tail;
+            return List.of(new Change(DeltaType.CHANGE, head, olderEnd, head, newerEnd));
         }
     }
 

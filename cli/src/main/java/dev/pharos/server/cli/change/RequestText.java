@@ -113,14 +113,11 @@ public record RequestText(NodeCommand command, RequestSummary request) {
     /** Returns the rule of a gray release as readable text. */
     public static Phrase rule(String rule) {
         Phrase share = new Phrase("{share} of all client addresses");
-        return Phrase.list(
-                Stream.of(rule.replaceFirst("^,", "").split(",", -1))
-                        .map(
-                                part ->
-                                        part.endsWith("%")
-                                                ? share.with("share", part)
-                                                : Phrase.of(part))
-                        .toList());
+        List<Phrase> parts = new ArrayList<>();
+        for (String part : rule.replaceFirst("^,", "").split(",", -1)) {
+            parts.add(part.endsWith("%") ? share.with("share", part) : Phrase.of(part));
+        }
+        return Phrase.list(parts);
     }
 
     /** Returns the values that {@link #metadata} compares. */

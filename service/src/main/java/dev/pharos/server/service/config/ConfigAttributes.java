@@ -2,7 +2,6 @@ package dev.pharos.server.service.config;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
-import java.util.List;
 
 /**
  * The parts of a configuration that a user can edit, apart from the content.
@@ -12,7 +11,7 @@ import java.util.List;
  */
 public record ConfigAttributes(String type, String desc, String appName, String configTags) {
     public static ConfigAttributes of(ConfigContent content, ConfigMetadata metadata) {
-        String tags = String.join(",", metadata.tags().orElse(List.of()));
+        String tags = metadata.joinedTags().orElse("");
         return new ConfigAttributes(
                 content.type(), metadata.desc().orElse(""), metadata.app().orElse(""), tags);
     }

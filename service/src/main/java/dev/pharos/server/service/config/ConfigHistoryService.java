@@ -43,13 +43,8 @@ public record ConfigHistoryService(
      */
     public Optional<HistoryRow.RowWithBody> row(Caller caller, long number) {
         Optional<HistoryRow.RowWithBody> found = row(number);
-        found.ifPresent(
-                row ->
-                        log.access()
-                                .requireRead(
-                                        caller,
-                                        row.body().key(),
-                                        new Phrase("history row {number}").with("number", number)));
+        Phrase shown = new Phrase("history row {number}").with("number", number);
+        found.ifPresent(row -> log.access().requireRead(caller, row.body().key(), shown));
         return found;
     }
 

@@ -89,7 +89,7 @@ public final class ConfigService {
     public CompletionStage<Void> updateMetadata(
             Caller caller, ConfigKey key, Optional<String> desc, Optional<List<String>> tags) {
         Optional<String> none = Optional.empty();
-        ConfigMetadata change = new ConfigMetadata(none, tags, desc, none, none, none);
+        ConfigMetadata change = ConfigMetadata.of(none, tags, desc);
         return write(caller, new ConfigEdit.Patch(key, none, none, none, change, Optional.empty()));
     }
 
@@ -236,13 +236,8 @@ public final class ConfigService {
      */
     public Optional<Configuration> findById(Caller caller, long id) {
         Optional<Configuration> found = byId(id);
-        found.ifPresent(
-                config ->
-                        log.access()
-                                .requireRead(
-                                        caller,
-                                        config.key(),
-                                        new Phrase("configuration {id}").with("id", id)));
+        Phrase shown = new Phrase("configuration {id}").with("id", id);
+        found.ifPresent(config -> log.access().requireRead(caller, config.key(), shown));
         return found;
     }
 
@@ -268,12 +263,8 @@ public final class ConfigService {
 
     private List<Configuration> readable(
             Caller caller, Namespace namespace, List<Configuration> found) {
-        return log.access()
-                .readable(
-                        caller,
-                        Resource.configs(namespace),
-                        found,
-                        config -> Resource.of(config.key()));
+        Resource all = Resource.configs(namespace);
+        return log.access().readable(caller, all, found, config -> Resource.of(config.key()));
     }
 
     private Optional<Configuration> byId(long id) {

@@ -43,23 +43,21 @@ public final class OversizeConfigs {
                         .filter(view -> view.contents().stream().anyMatch(this::isOversize))
                         .map(ConfigView::key)
                         .toList();
-        FindingKind kind = FindingKind.CONFIG_TOO_LARGE;
         if (keys.isEmpty()) {
-            findings.withdraw(kind, PLACE.english());
+            findings.withdraw(FindingKind.CONFIG_TOO_LARGE, PLACE.english());
             return;
         }
-        Phrase limit = MemoryGauge.format(validator.messageMaxBytes());
-        findings.report(
-                kind.at(PLACE)
-                        .with("name", keys.getFirst())
-                        .with("limit", limit)
-                        .with("count", keys.size())
-                        .naming(
-                                List.of(Resource.of(keys.getFirst())),
-                                kind.at(PLACE)
-                                        .with("name", Findings.HIDDEN)
-                                        .with("limit", limit)
-                                        .with("count", keys.size())));
+        ConfigKey first = keys.getFirst();
+        Findings.Finding hidden = finding(Findings.HIDDEN, keys.size());
+        findings.report(finding(first, keys.size()).naming(List.of(Resource.of(first)), hidden));
+    }
+
+    private Findings.Finding finding(Object name, int count) {
+        return FindingKind.CONFIG_TOO_LARGE
+                .at(PLACE)
+                .with("name", name)
+                .with("limit", MemoryGauge.format(validator.messageMaxBytes()))
+                .with("count", count);
     }
 
     private boolean isOversize(ConfigContent content) {

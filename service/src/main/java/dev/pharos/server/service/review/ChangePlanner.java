@@ -133,12 +133,10 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                 change.before()
                         .map(Version::metadata)
                         .equals(change.after().map(Version::metadata));
-        return change.after()
-                .map(
-                        after ->
-                                keepsMetadata && now.isPresent()
-                                        ? new Version(after.content(), now.get().metadata())
-                                        : after);
+        if (!keepsMetadata || now.isEmpty()) {
+            return change.after();
+        }
+        return change.after().map(after -> new Version(after.content(), now.get().metadata()));
     }
 
     private Optional<Version> current(Caller caller, ConfigKey key) {

@@ -166,13 +166,12 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
      * have the tag "blue".
      */
     private static ConfigReader reader(ConfigView view, Listener listener) {
-        Optional<String> tag =
-                view.grays().stream()
-                        .filter(gray -> gray.content().md5().equals(listener.md5()))
-                        .map(GrayRelease::rule)
-                        .filter(GrayRelease.TagRule.class::isInstance)
-                        .map(rule -> ((GrayRelease.TagRule) rule).tag())
-                        .findFirst();
-        return new ConfigReader(listener.client().ip(), tag, false);
+        for (GrayRelease gray : view.grays()) {
+            if (gray.rule() instanceof GrayRelease.TagRule(String tag)
+                    && gray.content().md5().equals(listener.md5())) {
+                return new ConfigReader(listener.client().ip(), Optional.of(tag), false);
+            }
+        }
+        return ConfigReader.at(listener.client().ip());
     }
 }

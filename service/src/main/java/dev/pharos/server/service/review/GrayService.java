@@ -156,11 +156,7 @@ public record GrayService(ConfigService configs, ApprovedChanges approved, Names
     }
 
     private static GrayRelease gray(ConfigView view, String name) {
-        return view.gray(name)
-                .orElseThrow(
-                        () ->
-                                FaultException.notFound(
-                                        new Phrase("gray version {name} of").with("name", name),
-                                        view.key().toString()));
+        Phrase kind = new Phrase("gray version {name} of").with("name", name);
+        return view.gray(name).orElseThrow(() -> FaultException.notFound(kind, view.key()));
     }
 }

@@ -53,23 +53,13 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
                             ? " --tag " + ShellWords.quoted(tag)
                             : "";
             FindingKind kind = FindingKind.GRAY_OF_REMOVED;
-            found.add(
-                    finding(
-                            kind,
-                            new Phrase("configurations"),
-                            ofRemoved.size(),
-                            first.key(),
-                            option));
+            Phrase place = new Phrase("configurations");
+            found.add(finding(kind, place, ofRemoved.size(), first.key(), option));
         }
         if (!ofClosed.isEmpty()) {
             FindingKind kind = FindingKind.GRAY_OF_CLOSED_REQUEST;
-            found.add(
-                    finding(
-                            kind,
-                            new Phrase("change requests"),
-                            ofClosed.size(),
-                            ofClosed.getFirst(),
-                            ""));
+            Phrase place = new Phrase("change requests");
+            found.add(finding(kind, place, ofClosed.size(), ofClosed.getFirst(), ""));
         }
         return found;
     }

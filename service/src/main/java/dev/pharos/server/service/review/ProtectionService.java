@@ -187,13 +187,11 @@ public record ProtectionService(
                         : new Phrase(
                                 "If you move to a database, protection will not stop changes made"
                                         + " by SQL, or by a Nacos that uses the same tables."));
-        protection.exemptRoles().stream()
-                .filter(role -> !log.access().isKnownRole(role))
-                .forEach(
-                        role ->
-                                notices.add(
-                                        new Phrase("No user has the role {role} yet.")
-                                                .with("role", role)));
+        for (String role : protection.exemptRoles()) {
+            if (!log.access().isKnownRole(role)) {
+                notices.add(new Phrase("No user has the role {role} yet.").with("role", role));
+            }
+        }
         return notices;
     }
 }

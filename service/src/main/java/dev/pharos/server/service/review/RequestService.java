@@ -223,10 +223,8 @@ public record RequestService(
     public ChangeRequest reject(Caller caller, long id, String reason) {
         requireShort("text", reason);
         Opened opened = open(caller, id, Action.WRITE);
-        return close(
-                opened,
-                new Reject(id, reason, log.stamp(opened.caller())),
-                opened.request().status().isPending());
+        Reject reject = new Reject(id, reason, log.stamp(opened.caller()));
+        return close(opened, reject, opened.request().status().isPending());
     }
 
     public ChangeRequest withdraw(Caller caller, long id) {
@@ -240,10 +238,8 @@ public record RequestService(
                                             + " withdraw it")
                             .with("id", id));
         }
-        return close(
-                opened,
-                new Withdraw(id, log.stamp(known)),
-                opened.request().status().isUnfinished());
+        Withdraw withdraw = new Withdraw(id, log.stamp(known));
+        return close(opened, withdraw, opened.request().status().isUnfinished());
     }
 
     /**

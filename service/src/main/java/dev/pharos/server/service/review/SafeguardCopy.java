@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -174,15 +173,11 @@ public final class SafeguardCopy {
             noteEnded();
             Set<Safeguard> stored = store.orElseThrow().read();
             noteEnded();
-            Set<Safeguard> inLog = inLog();
-            lost =
-                    stored.stream()
-                            .filter(
-                                    one ->
-                                            !inLog.contains(one)
-                                                    && !active.contains(one)
-                                                    && !ended.contains(one))
-                            .collect(Collectors.toUnmodifiableSet());
+            Set<Safeguard> unknown = new HashSet<>(stored);
+            unknown.removeAll(inLog());
+            unknown.removeAll(active);
+            unknown.removeAll(ended);
+            lost = Set.copyOf(unknown);
             isRead = true;
             return stored;
         } finally {

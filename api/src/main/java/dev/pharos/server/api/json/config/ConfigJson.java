@@ -46,7 +46,7 @@ public final class ConfigJson {
                 .textOrNull("use", metadata.use())
                 .textOrNull("effect", metadata.effect())
                 .textOrNull("schema", metadata.schema())
-                .textOrNull("configTags", metadata.tags().map(tags -> String.join(",", tags)));
+                .textOrNull("configTags", metadata.joinedTags());
     }
 
     /** Writes a search result without the content of the configuration. */
@@ -119,23 +119,15 @@ public final class ConfigJson {
                 .text("tenant", tenant(row.key().namespace()))
                 .text("opType", row.operation().letter())
                 .text("publishType", row.gray().isPresent() ? "gray" : "formal")
-                .text("grayName", row.gray().map(GrayRelease.Rule::name).orElse(""))
+                .text("grayName", row.grayName())
                 .text("appName", withBody.body().metadata().app().orElse(""))
                 .text("srcIp", row.changed().author().ip())
                 .text("srcUser", row.changed().author().user());
         Optional<HistoryRow.RowWithBody> before = Optional.of(withBody).filter(_ -> !isNew);
-        version(
-                json,
-                "original",
-                "originalExtInfo",
-                before.map(one -> one.body().content()),
-                before);
-        version(
-                json,
-                "updated",
-                "updateExtInfo",
-                after.map(Successor::content),
-                after.flatMap(Successor::row));
+        Optional<ConfigContent> original = before.map(one -> one.body().content());
+        version(json, "original", "originalExtInfo", original, before);
+        Optional<ConfigContent> updated = after.map(Successor::content);
+        version(json, "updated", "updateExtInfo", updated, after.flatMap(Successor::row));
         json.text("createdTime", Timestamps.iso(row.published().atMillis()))
                 .text("lastModifiedTime", Timestamps.iso(row.changed().atMillis()));
     }
@@ -173,7 +165,7 @@ public final class ConfigJson {
                 .textOrNull("srcUser", user(row))
                 .text("opType", "%-10s".formatted(row.operation().letter()))
                 .text("publishType", row.gray().isPresent() ? "gray" : "formal")
-                .text("grayName", row.gray().map(GrayRelease.Rule::name).orElse(""))
+                .text("grayName", row.grayName())
                 .text("extInfo", extInfo(row, metadata))
                 .text("createdTime", Timestamps.iso(row.published().atMillis()))
                 .text("lastModifiedTime", Timestamps.iso(row.changed().atMillis()))
@@ -201,7 +193,7 @@ public final class ConfigJson {
         }
         json.textOrNull("type", row.type())
                 .text("src_user", orNull(row.published().author().user()));
-        metadata.tags().ifPresent(tags -> json.text("config_tags", String.join(",", tags)));
+        metadata.joinedTags().ifPresent(text -> json.text("config_tags", text));
         metadata.desc().ifPresent(text -> json.text("c_desc", text));
         metadata.use().ifPresent(text -> json.text("c_use", text));
         metadata.effect().ifPresent(text -> json.text("effect", text));

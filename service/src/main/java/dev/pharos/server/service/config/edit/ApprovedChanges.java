@@ -63,13 +63,9 @@ public record ApprovedChanges(ConfigEditor editor) {
         ConfigMetadata before = change.before().map(Version::metadata).orElse(ConfigMetadata.NONE);
         ConfigMetadata wanted = after.metadata();
         ConfigMetadata metadata =
-                new ConfigMetadata(
+                wanted.withAppAndTags(
                         wanted.app().or(() -> before.app().map(_ -> "")),
-                        wanted.tags().or(() -> before.tags().map(_ -> List.of())),
-                        wanted.desc(),
-                        wanted.use(),
-                        wanted.effect(),
-                        wanted.schema());
+                        wanted.tags().or(() -> before.tags().map(_ -> List.of())));
         Expected same = sameContent(change);
         Expected unchanged =
                 change.before()
@@ -134,12 +130,12 @@ public record ApprovedChanges(ConfigEditor editor) {
      * already ended is ignored.
      */
     public void stopGray(Caller caller, List<ConfigChange> changes) {
-        List<ConfigEdit> edits =
-                changes.stream()
-                        .filter(change -> gray(change).isPresent())
-                        .<ConfigEdit>map(
-                                change -> new ConfigEdit.StopGray(change.key(), AddressRule.NAME))
-                        .toList();
+        List<ConfigEdit> edits = new ArrayList<>();
+        for (ConfigChange change : changes) {
+            if (gray(change).isPresent()) {
+                edits.add(new ConfigEdit.StopGray(change.key(), AddressRule.NAME));
+            }
+        }
         try {
             if (!edits.isEmpty()) {
                 await(editor.writeApproved(caller, edits, 0));

@@ -22,13 +22,9 @@ public final class McpNameTag {
      */
     static ConfigMetadata withoutServerName(ConfigMetadata metadata) {
         UnaryOperator<String> withoutName = tag -> matches(tag) ? PREFIX : tag;
-        return new ConfigMetadata(
+        return metadata.withAppAndTags(
                 metadata.app(),
-                metadata.tags().map(tags -> tags.stream().map(withoutName).toList()),
-                metadata.desc(),
-                metadata.use(),
-                metadata.effect(),
-                metadata.schema());
+                metadata.tags().map(tags -> tags.stream().map(withoutName).toList()));
     }
 
     public static boolean matches(String tag) {

@@ -186,13 +186,8 @@ public record NamespaceService(
      * read no configuration in the namespace.
      */
     public void requireReadable(Caller caller, Namespace namespace) {
-        List<Resource> _ =
-                log.access()
-                        .readable(
-                                caller,
-                                Resource.configs(namespace),
-                                List.of(),
-                                Function.identity());
+        Resource all = Resource.configs(namespace);
+        List<Resource> _ = log.access().readable(caller, all, List.of(), Function.identity());
         requireKnown(namespace);
     }
 

@@ -62,12 +62,7 @@ public record ConfigCompareService(
                 .distinct()
                 .filter(key -> !isInternal(key) && !isInternal(in(target, key)))
                 .filter(key -> isReadable(caller, key) && isReadable(caller, in(target, key)))
-                .map(
-                        key ->
-                                ConfigPair.of(
-                                        key,
-                                        stateMachine.formal(key),
-                                        stateMachine.formal(in(target, key))))
+                .map(key -> pair(key, in(target, key)))
                 .filter(pair -> pair.source().isPresent() || pair.target().isPresent())
                 .toList();
     }
@@ -86,5 +81,9 @@ public record ConfigCompareService(
 
     private boolean isReadable(Caller caller, ConfigKey key) {
         return access.permits(caller, Action.READ, Resource.of(key));
+    }
+
+    private ConfigPair pair(ConfigKey source, ConfigKey target) {
+        return ConfigPair.of(source, stateMachine.formal(source), stateMachine.formal(target));
     }
 }

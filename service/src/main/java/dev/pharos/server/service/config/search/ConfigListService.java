@@ -51,7 +51,7 @@ public record ConfigListService(
                 .filter(one -> keys.test(one.key()))
                 .filter(one -> type.isEmpty() || type.equals(one.content().type()))
                 .filter(one -> apps.test(one.metadata().app().orElse("")))
-                .filter(one -> tags.test(String.join(",", one.metadata().tags().orElse(List.of()))))
+                .filter(one -> tags.test(one.metadata().joinedTags().orElse("")))
                 .filter(one -> !filter.grayOnly() || grayCount(one.key()) > 0)
                 .filter(
                         one ->
@@ -77,11 +77,8 @@ public record ConfigListService(
                         .flatMap(this::removal)
                         .sorted(Comparator.comparingLong(HistoryRow::number).reversed())
                         .toList();
-        return access.readable(
-                caller,
-                Resource.configs(filter.namespace()),
-                removals,
-                row -> Resource.of(row.key()));
+        Resource all = Resource.configs(filter.namespace());
+        return access.readable(caller, all, removals, row -> Resource.of(row.key()));
     }
 
     /**

@@ -76,13 +76,7 @@ public record ConfigPair(
         List<Part> parts = List.of();
         State state = source.isEmpty() ? State.EXTRA : State.MISSING;
         if (source.isPresent() && target.isPresent()) {
-            parts =
-                    Stream.of(Part.values())
-                            .filter(
-                                    part ->
-                                            !value(part, source.get())
-                                                    .equals(value(part, target.get())))
-                            .toList();
+            parts = differingParts(source.get(), target.get());
             state = parts.isEmpty() ? State.SAME : State.DIFFERENT;
         }
         return new ConfigPair(
@@ -106,5 +100,11 @@ public record ConfigPair(
             case APP_NAME -> config.metadata().app().orElse("");
             case CONFIG_TAGS -> Set.copyOf(config.metadata().tags().orElse(List.of()));
         };
+    }
+
+    private static List<Part> differingParts(Configuration source, Configuration target) {
+        return Stream.of(Part.values())
+                .filter(part -> !value(part, source).equals(value(part, target)))
+                .toList();
     }
 }
