@@ -119,8 +119,8 @@ final class ClusterFounder {
                                             "warning",
                                             "this node refuses to form or join a cluster: {cause};"
                                                     + " {remedy}")
-                                    .with("cause", why.cause())
-                                    .with("remedy", why.remedy()));
+                                    .with("cause", why.causeText())
+                                    .with("remedy", why.remedyText()));
         }
     }
 
