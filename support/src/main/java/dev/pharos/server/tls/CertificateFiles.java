@@ -87,9 +87,7 @@ public record CertificateFiles(
         } catch (UnrecoverableKeyException _) {
             throw certificate.refused(new Phrase("the password of the private key is wrong"));
         } catch (GeneralSecurityException e) {
-            throw certificate.refused(
-                    new Phrase("the key store is damaged: {reason}")
-                            .with("reason", Phrase.messageOf(e)));
+            throw certificate.refused(new Phrase("the key store is damaged: {reason}"), e);
         }
     }
 
@@ -105,9 +103,7 @@ public record CertificateFiles(
                             ? new Phrase("the password of the key store is wrong")
                             : new Phrase("it is neither PEM nor a PKCS12 or JKS key store"));
         } catch (GeneralSecurityException e) {
-            throw file.refused(
-                    new Phrase("the key store cannot be read: {reason}")
-                            .with("reason", Phrase.messageOf(e)));
+            throw file.refused(new Phrase("the key store cannot be read: {reason}"), e);
         }
     }
 

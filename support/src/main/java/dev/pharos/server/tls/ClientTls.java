@@ -55,10 +55,7 @@ public record ClientTls(Optional<TrustFile> trust, Optional<CertificateFiles> ow
             context.init(keys, trusted.length == 0 ? null : trusted, new SecureRandom());
             return context;
         } catch (GeneralSecurityException e) {
-            throw new PhrasedException(
-                    new Phrase("this Java runtime does not support TLS: {reason}")
-                            .with("reason", Phrase.messageOf(e)),
-                    e);
+            throw failure(new Phrase("this Java runtime does not support TLS: {reason}"), e);
         }
     }
 
@@ -72,10 +69,7 @@ public record ClientTls(Optional<TrustFile> trust, Optional<CertificateFiles> ow
             factory.init(store, new char[0]);
             return factory.getKeyManagers();
         } catch (GeneralSecurityException e) {
-            throw new PhrasedException(
-                    new Phrase("the client certificate cannot be used: {reason}")
-                            .with("reason", Phrase.messageOf(e)),
-                    e);
+            throw failure(new Phrase("the client certificate cannot be used: {reason}"), e);
         }
     }
 
@@ -90,11 +84,13 @@ public record ClientTls(Optional<TrustFile> trust, Optional<CertificateFiles> ow
             factory.init(store);
             return factory.getTrustManagers();
         } catch (GeneralSecurityException e) {
-            throw new PhrasedException(
-                    new Phrase("the trusted certificates cannot be used: {reason}")
-                            .with("reason", Phrase.messageOf(e)),
-                    e);
+            throw failure(new Phrase("the trusted certificates cannot be used: {reason}"), e);
         }
+    }
+
+    /** Returns a failure whose text has the message of the cause as its {@code {reason}}. */
+    static IOException failure(Phrase text, GeneralSecurityException cause) {
+        return new PhrasedException(text.with("reason", Phrase.messageOf(cause)), cause);
     }
 
     private static KeyStore emptyStore() throws IOException, GeneralSecurityException {

@@ -25,9 +25,7 @@ public record NamedFile(Phrase setting, Path path) {
         } catch (AccessDeniedException _) {
             throw refused(new Phrase("the current user has no permission to read the file"));
         } catch (IOException e) {
-            throw refused(
-                    new Phrase("the file cannot be read: {reason}")
-                            .with("reason", Phrase.messageOf(e)));
+            throw refused(new Phrase("the file cannot be read: {reason}"), e);
         }
     }
 
@@ -38,6 +36,11 @@ public record NamedFile(Phrase setting, Path path) {
                         .with("setting", setting)
                         .with("file", this)
                         .with("reason", why));
+    }
+
+    /** Works like {@link #refused(Phrase)}, and fills {@code {reason}} with the cause's message. */
+    IOException refused(Phrase why, Throwable cause) {
+        return refused(why.with("reason", Phrase.messageOf(cause)));
     }
 
     @Override

@@ -52,9 +52,7 @@ final class Pem {
             }
             return List.copyOf(found);
         } catch (CertificateException e) {
-            throw file.refused(
-                    new Phrase("its certificate is damaged: {reason}")
-                            .with("reason", Phrase.messageOf(e)));
+            throw file.refused(new Phrase("its certificate is damaged: {reason}"), e);
         }
     }
 

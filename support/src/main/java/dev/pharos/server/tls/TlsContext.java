@@ -29,9 +29,9 @@ record TlsContext(SslContext server, SslContext client, Credentials credentials)
      */
     static TlsContext load(TlsSettings settings, String protocol) throws IOException {
         Credentials credentials = settings.files().load();
-        List<X509Certificate> trusted =
-                settings.trust().isPresent() ? settings.trust().get().load() : credentials.chain();
         List<X509Certificate> chain = credentials.chain();
+        List<X509Certificate> trusted =
+                settings.trust().isPresent() ? settings.trust().get().load() : chain;
         List<X509Certificate> clients =
                 Stream.concat(trusted.stream(), settings.operator().stream()).toList();
         try {
@@ -58,9 +58,7 @@ record TlsContext(SslContext server, SslContext client, Credentials credentials)
         } catch (IOException | IllegalArgumentException e) {
             throw settings.files()
                     .certificate()
-                    .refused(
-                            new Phrase("TLS cannot be set up with this certificate: {reason}")
-                                    .with("reason", Phrase.messageOf(e)));
+                    .refused(new Phrase("TLS cannot be set up with this certificate: {reason}"), e);
         }
     }
 

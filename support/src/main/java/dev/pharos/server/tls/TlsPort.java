@@ -10,6 +10,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateException;
@@ -102,16 +103,13 @@ public final class TlsPort implements AutoCloseable {
     public void connect(Channel channel, Runnable plain) {
         SslHandler handler = certificates.context().client().newHandler(channel.alloc(), tasks);
         channel.pipeline().addFirst(HANDLER, handler);
-        var _ =
-                handler.handshakeFuture()
-                        .addListener(
-                                done -> {
-                                    if (isPlainAllowed
-                                            && !done.isSuccess()
-                                            && isWithoutTls(done.cause())) {
-                                        plain.run();
-                                    }
-                                });
+        var _ = handler.handshakeFuture().addListener(done -> fallBack(done, plain));
+    }
+
+    private void fallBack(Future<?> handshake, Runnable plain) {
+        if (isPlainAllowed && !handshake.isSuccess() && isWithoutTls(handshake.cause())) {
+            plain.run();
+        }
     }
 
     /**
@@ -157,18 +155,15 @@ public final class TlsPort implements AutoCloseable {
 
     private SslHandler logged(Channel channel, SslContext context) {
         SslHandler handler = context.newHandler(channel.alloc(), tasks);
-        var _ =
-                handler.handshakeFuture()
-                        .addListener(
-                                done -> {
-                                    if (!done.isSuccess() && !isClosed(done.cause())) {
-                                        LOG.info(
-                                                "TLS refused remote={} reason=\"{}\"",
-                                                channel.remoteAddress(),
-                                                reason(done.cause()));
-                                    }
-                                });
+        var _ = handler.handshakeFuture().addListener(done -> logRefusal(done, channel));
         return handler;
+    }
+
+    private void logRefusal(Future<?> handshake, Channel channel) {
+        if (!handshake.isSuccess() && !isClosed(handshake.cause())) {
+            String reason = reason(handshake.cause());
+            LOG.info("TLS refused remote={} reason=\"{}\"", channel.remoteAddress(), reason);
+        }
     }
 
     /**

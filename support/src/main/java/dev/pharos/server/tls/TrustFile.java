@@ -37,9 +37,7 @@ public record TrustFile(NamedFile file, String password) {
                 }
             }
         } catch (KeyStoreException e) {
-            throw file.refused(
-                    new Phrase("the key store cannot be read: {reason}")
-                            .with("reason", Phrase.messageOf(e)));
+            throw file.refused(new Phrase("the key store cannot be read: {reason}"), e);
         }
         if (trusted.isEmpty()) {
             throw file.refused(new Phrase("the key store contains no certificate"));
@@ -53,9 +51,8 @@ public record TrustFile(NamedFile file, String password) {
         try {
             return trusted.context();
         } catch (IOException e) {
-            Phrase reason = Phrase.messageOf(Objects.requireNonNullElse(e.getCause(), e));
-            throw file.refused(
-                    new Phrase("the certificates cannot be used: {reason}").with("reason", reason));
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw file.refused(new Phrase("the certificates cannot be used: {reason}"), cause);
         }
     }
 

@@ -3,7 +3,6 @@ package dev.pharos.server.tls;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
@@ -43,10 +42,7 @@ public record TrustedCertificates(List<X509Certificate> all) {
                         .append(body)
                         .append("\n-----END CERTIFICATE-----\n");
             } catch (CertificateEncodingException e) {
-                throw new PhrasedException(
-                        new Phrase("a certificate cannot be encoded: {reason}")
-                                .with("reason", Phrase.messageOf(e)),
-                        e);
+                throw ClientTls.failure(new Phrase("a certificate cannot be encoded: {reason}"), e);
             }
         }
         return text.toString();
