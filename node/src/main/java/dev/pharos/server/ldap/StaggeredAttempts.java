@@ -41,12 +41,11 @@ final class StaggeredAttempts {
             if (first.isDone()) {
                 break;
             }
+            Runnable connect =
+                    () -> attempt.apply(server).ifPresent(open -> offer(first, server, open));
             CompletableFuture<Void> ended =
                     CompletableFuture.runAsync(
-                            () ->
-                                    attempt.apply(server)
-                                            .ifPresent(open -> offer(first, server, open)),
-                            Thread.ofVirtual().name("ldap-connect")::start);
+                            connect, Thread.ofVirtual().name("ldap-connect")::start);
             started.add(ended);
             CompletableFuture.anyOf(first, ended)
                     .completeOnTimeout(first, HEAD_START.toMillis(), TimeUnit.MILLISECONDS)

@@ -147,9 +147,10 @@ public final class OidcProvider implements IdentityProvider {
                     && NAMES_REDIRECT.matcher(String.valueOf(response.getBody())).find()) {
                 // After a successful login, the settings are known to work. A visitor who uses
                 // another address must not alarm the operator.
+                Findings.Finding refused = FindingKind.SSO_REDIRECT_REFUSED.at(PLACE);
                 throw workingCallback.isEmpty()
-                        ? http.report(FindingKind.SSO_REDIRECT_REFUSED.at(IdentityProvider.PLACE))
-                        : new SignInException(FindingKind.SSO_REDIRECT_REFUSED.at(PLACE));
+                        ? http.report(refused)
+                        : new SignInException(refused);
             }
             http.withdraw(FindingKind.SSO_REDIRECT_REFUSED);
         } catch (IOException _) {
@@ -206,13 +207,8 @@ public final class OidcProvider implements IdentityProvider {
      * secret.
      */
     private HTTPResponse redeem(AuthorizationCode code, Attempt attempt) throws SignInException {
-        HTTPResponse response =
-                http.send(
-                        tokenRequest(
-                                        new AuthorizationCodeGrant(
-                                                code, attempt.callback(), verifier(attempt)))
-                                .build()
-                                .toHTTPRequest());
+        var grant = new AuthorizationCodeGrant(code, attempt.callback(), verifier(attempt));
+        HTTPResponse response = http.send(tokenRequest(grant).build().toHTTPRequest());
         ErrorObject error = ErrorObject.parse(response);
         if (response.getStatusCode() == HTTPResponse.SC_UNAUTHORIZED
                 || "invalid_client".equals(error.getCode())) {

@@ -80,12 +80,9 @@ final class ProviderHttp {
         tls.ifPresent(builder::sslContext);
         HttpClient client = builder.build();
         try {
-            return converted(
-                    client.sendAsync(
-                                    converted(request),
-                                    BodyHandlers.limiting(
-                                            BodyHandlers.ofString(UTF_8), ANSWER_MAX_KB << 10))
-                            .get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+            var body = BodyHandlers.limiting(BodyHandlers.ofString(UTF_8), ANSWER_MAX_KB << 10);
+            var pending = client.sendAsync(converted(request), body);
+            return converted(pending.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new PhrasedException(reason(e));
@@ -112,9 +109,9 @@ final class ProviderHttp {
 
     private static HTTPResponse converted(HttpResponse<String> answer) {
         var response = new HTTPResponse(answer.statusCode());
-        answer.headers()
-                .map()
-                .forEach((name, values) -> response.setHeader(name, values.toArray(String[]::new)));
+        for (var header : answer.headers().map().entrySet()) {
+            response.setHeader(header.getKey(), header.getValue().toArray(String[]::new));
+        }
         response.setBody(answer.body());
         return response;
     }

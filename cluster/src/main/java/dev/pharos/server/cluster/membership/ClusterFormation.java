@@ -9,10 +9,10 @@ import dev.pharos.server.spi.cluster.SeedNodes;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.text.ShellWords;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The next step for a node that does not belong to a cluster yet.
@@ -146,11 +146,9 @@ sealed interface ClusterFormation {
     private static Refuse dataConflict(
             ClusterObservation observation, List<SeedStatus> clusters, List<SeedStatus> filled) {
         Phrase hasData = new Phrase("the node at {node} also has its own data");
-        List<Phrase> others =
-                Stream.concat(
-                                clusters.stream().map(ClusterFormation::describeMembership),
-                                filled.stream().map(seed -> hasData.with("node", seed.seed())))
-                        .toList();
+        List<Phrase> others = new ArrayList<>();
+        clusters.forEach(seed -> others.add(describeMembership(seed)));
+        filled.forEach(seed -> others.add(hasData.with("node", seed.seed())));
         return new Refuse(
                 FindingKind.DATA_CONFLICT
                         .at(observation.self().address())

@@ -38,6 +38,8 @@ public record ClusterMaintenance(
     /** How many times this node checks for the new leader after a transfer, before it gives up. */
     private static final int POLLS_MAX = 100;
 
+    private static final Phrase CHECK_STATUS = new Phrase("check the nodes with pharos status");
+
     /** Creates the instance, and starts to handle leader transfer requests from other nodes. */
     public static ClusterMaintenance open(
             NodeRuntime runtime,
@@ -116,11 +118,10 @@ public record ClusterMaintenance(
         if (membership.view().now().leader().flatMap(Node::id).equals(target.id())) {
             done.complete(target.address());
         } else if (polls == 0) {
+            Phrase late = new Phrase("node {address} did not become the leader in time");
             done.completeExceptionally(
                     FaultException.unavailable(
-                            new Phrase("node {address} did not become the leader in time")
-                                    .with("address", target.address()),
-                            new Phrase("check the nodes with pharos status")));
+                            late.with("address", target.address()), CHECK_STATUS));
         } else {
             runtime.after(POLL, runtime.tasks(), () -> awaitLeader(target, polls - 1, done));
         }
@@ -138,15 +139,10 @@ public record ClusterMaintenance(
 
     private static Node successor(Cluster cluster) {
         Node own = cluster.ownNode();
+        Phrase none = new Phrase("no healthy follower is available to become the leader");
         return cluster.findSuccessor()
                 .or(() -> Optional.of(own).filter(node -> node.isFit(RaftRole.FOLLOWER)))
-                .orElseThrow(
-                        () ->
-                                FaultException.unavailable(
-                                        new Phrase(
-                                                "no healthy follower is available to become the"
-                                                        + " leader"),
-                                        new Phrase("check the nodes with pharos status")));
+                .orElseThrow(() -> FaultException.unavailable(none, CHECK_STATUS));
     }
 
     @Override

@@ -128,13 +128,12 @@ record ListCheck(
         if (there.isPresent()) {
             return there.filter(membership.voters()::contains);
         }
-        return membership.voters().stream()
-                .filter(
-                        voter ->
-                                membership
-                                        .addresses(voter)
-                                        .anyMatch(known -> isSame(known, address)))
-                .findFirst();
+        for (NodeId voter : membership.voters()) {
+            if (membership.addresses(voter).anyMatch(known -> isSame(known, address))) {
+                return Optional.of(voter);
+            }
+        }
+        return Optional.empty();
     }
 
     private boolean isSame(NodeAddress one, NodeAddress other) {
@@ -184,21 +183,17 @@ record ListCheck(
      */
     private Optional<Phrase> changedPeerPort(SeedNode seed) {
         int listed = seed.peerPort(timing.portOffset());
+        Phrase mistake =
+                new Phrase(
+                        "{node} runs with the peer port {port}, not {listed}; correct the port in"
+                                + " the node list, or stop that node before you change its port");
+        NodeAddress node = seed.address();
         return observation
-                .findAt(seed.address())
+                .findAt(node)
                 .filter(now -> now.reached() || observation.isSelf(now))
                 .map(now -> now.seed().peerPort(timing.portOffset()))
                 .filter(port -> port != listed)
-                .map(
-                        port ->
-                                new Phrase(
-                                                "{node} runs with the peer port {port}, not"
-                                                        + " {listed}; correct the port in the node"
-                                                        + " list, or stop that node before you"
-                                                        + " change its port")
-                                        .with("node", seed.address())
-                                        .with("port", port)
-                                        .with("listed", listed));
+                .map(port -> mistake.with("node", node).with("port", port).with("listed", listed));
     }
 
     private Node staying(NodeId member) {
@@ -263,12 +258,10 @@ record ListCheck(
                 voter.equals(observation.self().id())
                         ? Optional.of(observation.own())
                         : observation.findNode(voter).flatMap(SeedStatus::report);
-        return report.filter(
-                        one ->
-                                membership
-                                        .addresses(member)
-                                        .anyMatch(at -> one.seeds().find(at).isPresent()))
-                .isPresent();
+        return report.isPresent()
+                && membership
+                        .addresses(member)
+                        .anyMatch(at -> report.get().seeds().find(at).isPresent());
     }
 
     private List<Phrase> countMistakes(Set<NodeId> staying, List<NodeAddress> joining) {

@@ -52,13 +52,12 @@ final class MembershipChanger {
         }
         isChanging = true;
         changeNotBeforeMillis = runtime.steadyMillis() + timing.roundInterval().toMillis();
-        var _ =
-                group.change(next.get())
-                        .whenComplete(
-                                (_, _) -> {
-                                    isChanging = false;
-                                    changed.run();
-                                });
+        var _ = group.change(next.get()).whenComplete((_, _) -> endChange());
+    }
+
+    private void endChange() {
+        isChanging = false;
+        changed.run();
     }
 
     /**

@@ -142,6 +142,7 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
         Duration since = Duration.ofMillis(Math.max(0, current.nowMillis() - seed.sinceMillis()));
         NodeAddress address = seed.seed().address();
         Optional<NodeId> id = seed.id().or(() -> previousId(current, address));
+        Optional<RaftStatus> last = id.map(current.lastReports()::get).flatMap(NodeReport::status);
         return new Node(
                 address,
                 id,
@@ -156,11 +157,7 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
                         .orElse(seed.problem().phrase()),
                 seed.report()
                         .flatMap(NodeReport::status)
-                        .or(
-                                () ->
-                                        id.map(current.lastReports()::get)
-                                                .flatMap(NodeReport::status)
-                                                .map(RaftStatus::withUnknownRole)));
+                        .or(() -> last.map(RaftStatus::withUnknownRole)));
     }
 
     /**

@@ -105,11 +105,9 @@ public final class SeedListWatcher {
      * from the cluster.
      */
     private static Optional<Phrase> unresolved(SeedList seedList) {
+        Phrase problem = new Phrase("the name {name} resolves to no address now");
         return seedList.dnsName()
                 .filter(dnsName -> dnsName.addresses() == 0)
-                .map(
-                        dnsName ->
-                                new Phrase("the name {name} resolves to no address now")
-                                        .with("name", dnsName.name()));
+                .map(dnsName -> problem.with("name", dnsName.name()));
     }
 }

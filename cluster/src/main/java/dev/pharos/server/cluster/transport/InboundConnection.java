@@ -155,16 +155,14 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         Handshake self = peerContext.self().get();
         Transcript transcript = new Transcript(theirs, handshake, nonce, self);
         exchanged = transcript;
-        send(
-                PeerFrame.of(
-                        PeerFrame.Kind.WELCOME,
-                        out -> {
-                            out.int32(PeerFrame.VERSION);
-                            out.text(nonce);
-                            Handshake.FORMAT.write(out, self);
-                            out.text(
-                                    peerContext.secret().proof(PeerFrame.Kind.WELCOME, transcript));
-                        }));
+        send(PeerFrame.of(PeerFrame.Kind.WELCOME, out -> writeWelcome(out, transcript)));
+    }
+
+    private void writeWelcome(ByteWriter out, Transcript transcript) {
+        out.int32(PeerFrame.VERSION);
+        out.text(nonce);
+        Handshake.FORMAT.write(out, transcript.answerer());
+        out.text(peerContext.secret().proof(PeerFrame.Kind.WELCOME, transcript));
     }
 
     private void handleProof(ChannelHandlerContext context, ByteReader in) {

@@ -287,8 +287,6 @@ public final class ClusterRuntime implements AutoCloseable {
         agreement.close();
         membership.close();
         connections.close();
-        if (tls.isPresent()) {
-            tls.get().close();
-        }
+        tls.ifPresent(TlsPort::close);
     }
 }

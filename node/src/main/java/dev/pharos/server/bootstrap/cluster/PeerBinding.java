@@ -9,6 +9,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The addresses that a node uses for its peers.
@@ -40,13 +41,11 @@ public record PeerBinding(NodeAddress address, InetSocketAddress bind) {
      * machine.
      */
     public static Optional<SeedNode> findEntry(SeedNodes seeds, NodeAddress announced) {
-        return seeds.find(announced)
-                .or(
-                        () ->
-                                seeds.seeds().stream()
-                                        .filter(e -> e.address().port() == announced.port())
-                                        .filter(e -> isHere(e.address().host()))
-                                        .findFirst());
+        Stream<SeedNode> local =
+                seeds.seeds().stream()
+                        .filter(seed -> seed.address().port() == announced.port())
+                        .filter(seed -> isHere(seed.address().host()));
+        return seeds.find(announced).or(local::findFirst);
     }
 
     /**

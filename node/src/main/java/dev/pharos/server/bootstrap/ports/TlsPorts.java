@@ -128,13 +128,11 @@ public record TlsPorts(Settings settings) {
 
     /** Returns the TLS settings of the peer port, or empty if it uses plain text. */
     public Optional<TlsSettings> peer() throws SettingException {
-        return settings.of(SettingKeys.PEER_TLS)
-                ? Optional.of(
-                        port(
-                                Names.PEER,
-                                needed(SettingKeys.PEER_CLIENT_CERTIFICATE),
-                                settings.of(SettingKeys.PEER_PLAIN)))
-                : Optional.empty();
+        if (!settings.of(SettingKeys.PEER_TLS)) {
+            return Optional.empty();
+        }
+        ClientCertificate clients = needed(SettingKeys.PEER_CLIENT_CERTIFICATE);
+        return Optional.of(port(Names.PEER, clients, settings.of(SettingKeys.PEER_PLAIN)));
     }
 
     public boolean isHttpOn() {
@@ -156,13 +154,11 @@ public record TlsPorts(Settings settings) {
     }
 
     public Optional<TlsSettings> grpc() throws SettingException {
-        return settings.of(SettingKeys.GRPC_TLS)
-                ? Optional.of(
-                        port(
-                                Names.GRPC,
-                                needed(SettingKeys.GRPC_CLIENT_CERTIFICATE),
-                                settings.of(SettingKeys.TLS_PLAIN)))
-                : Optional.empty();
+        if (!settings.of(SettingKeys.GRPC_TLS)) {
+            return Optional.empty();
+        }
+        ClientCertificate clients = needed(SettingKeys.GRPC_CLIENT_CERTIFICATE);
+        return Optional.of(port(Names.GRPC, clients, settings.of(SettingKeys.TLS_PLAIN)));
     }
 
     private ClientCertificate needed(SettingKey<Boolean> key) {

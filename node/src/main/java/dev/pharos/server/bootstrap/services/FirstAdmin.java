@@ -171,12 +171,8 @@ public record FirstAdmin(
             accounts.createFirstAdmin(Caller.NODE, password).toCompletableFuture().join();
             return Optional.empty();
         } catch (CompletionException e) {
-            return StageFailures.fault(e)
-                    .or(
-                            () ->
-                                    Optional.of(
-                                            new Fault.Unavailable(
-                                                    Phrase.of(e), new Phrase("try again"))));
+            Fault unknown = new Fault.Unavailable(Phrase.of(e), new Phrase("try again"));
+            return Optional.of(StageFailures.fault(e).orElse(unknown));
         }
     }
 }

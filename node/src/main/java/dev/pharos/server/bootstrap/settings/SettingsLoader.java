@@ -201,15 +201,13 @@ public record SettingsLoader(Arguments.Start start, Path home) {
                     Files.exists(nodes)
                             && TextLines.of(Files.readAllBytes(nodes)).lines().stream()
                                     .anyMatch(line -> line.matches("\\s*[^#\\s].*"));
-            return lists
-                    ? List.of(
-                            new Phrase(
-                                            "{file} lists nodes but is ignored, because this node"
-                                                    + " runs standalone (to join them, use"
-                                                    + " startup.sh -m cluster, or set"
-                                                    + " nacos.standalone=false)")
-                                    .with("file", nodes))
-                    : List.of();
+            Phrase note =
+                    new Phrase(
+                            "{file} lists nodes but is ignored, because this node"
+                                    + " runs standalone (to join them, use"
+                                    + " startup.sh -m cluster, or set"
+                                    + " nacos.standalone=false)");
+            return lists ? List.of(note.with("file", nodes)) : List.of();
         } catch (IOException e) {
             throw new SettingException(
                     new Phrase("{file} cannot be read: {reason}")
