@@ -33,12 +33,7 @@ final class LinkParams {
                             "The addresses of the other side, separated by commas. Each is"
                                     + " HOST:PORT, or a URL with the context path. Required for a"
                                     + " new link.")
-                    .as(
-                            list ->
-                                    CommaList.parse(list).stream()
-                                            .map(LinkParams::address)
-                                            .distinct()
-                                            .toList())
+                    .as(LinkParams::addresses)
                     .optional();
     private static final Param<Optional<String>> USER =
             raw("user")
@@ -216,5 +211,9 @@ final class LinkParams {
                     new Phrase("a text without a valid certificate"),
                     new Phrase("certificates in PEM format"));
         }
+    }
+
+    private static List<String> addresses(String list) {
+        return CommaList.parse(list).stream().map(LinkParams::address).distinct().toList();
     }
 }

@@ -11,7 +11,6 @@ import dev.pharos.server.cli.migrate.ImportReport.Kind;
 import dev.pharos.server.remote.link.RemoteReader;
 import dev.pharos.server.service.link.side.StoredService;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -133,7 +132,6 @@ record ServiceImporter(
     }
 
     private static String json(Map<String, String> members) {
-        return new String(
-                JsonWriter.object(json -> members.forEach(json::text)), StandardCharsets.UTF_8);
+        return JsonWriter.string(json -> members.forEach(json::text));
     }
 }

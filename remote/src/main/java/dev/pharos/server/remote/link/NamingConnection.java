@@ -84,27 +84,21 @@ final class NamingConnection implements AutoCloseable {
     }
 
     private void setUp(NodeRuntime runtime) throws IOException {
-        id =
-                parse(client.call(payload("ServerCheckRequest", "", _ -> {}), CHECK_TIMEOUT))
-                        .scalar("connectionId")
-                        .orElse("");
+        id = check("ServerCheckRequest").scalar("connectionId").orElse("");
         Map<String, String> labels =
                 Map.of("source", "sdk", "module", "naming", "AppName", RemoteHttp.AGENT);
+        Consumer<JsonWriter> fields =
+                json ->
+                        json.text("clientVersion", RemoteHttp.AGENT)
+                                .text("tenant", namespace.id())
+                                .texts("labels", labels);
+        Phrase ended = new Phrase("the gRPC connection has ended ({reason})");
         client.openStream(
-                payload(
-                        "ConnectionSetupRequest",
-                        "",
-                        json ->
-                                json.text("clientVersion", RemoteHttp.AGENT)
-                                        .text("tenant", namespace.id())
-                                        .texts("labels", labels)),
+                payload("ConnectionSetupRequest", "", fields),
                 this::receive,
-                reason ->
-                        fail(
-                                new Phrase("the gRPC connection has ended ({reason})")
-                                        .with("reason", RemoteHttp.brief(reason))));
+                reason -> fail(ended.with("reason", RemoteHttp.brief(reason))));
         // Older servers do not confirm the setup. They refuse all requests until it is complete.
-        for (int polls = 0; errorCode(checkHealth()) != 0; polls++) {
+        for (int polls = 0; errorCode(check("HealthCheckRequest")) != 0; polls++) {
             if (polls == SETUP_POLLS_MAX) {
                 throw new PhrasedException(new Phrase("the server does not accept the connection"));
             }
@@ -113,13 +107,13 @@ final class NamingConnection implements AutoCloseable {
         timer.start(runtime, CHECK_INTERVAL, runtime.tasks(), this::keepAlive);
     }
 
-    private JsonObject checkHealth() throws IOException {
-        return parse(client.call(payload("HealthCheckRequest", "", _ -> {}), CHECK_TIMEOUT));
+    private JsonObject check(String type) throws IOException {
+        return parse(client.call(payload(type, "", _ -> {}), CHECK_TIMEOUT));
     }
 
     private void keepAlive() {
         try {
-            if (errorCode(checkHealth()) == NOT_REGISTERED) {
+            if (errorCode(check("HealthCheckRequest")) == NOT_REGISTERED) {
                 fail(new Phrase("the server has dropped the gRPC connection"));
             }
         } catch (IOException e) {

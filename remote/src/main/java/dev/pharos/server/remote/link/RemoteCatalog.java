@@ -60,12 +60,9 @@ record RemoteCatalog(RemoteHttp http, Product product) {
 
     Map<ServiceName, OtherSide.Counts> services(Namespace namespace) throws IOException {
         Map<ServiceName, OtherSide.Counts> all = new HashMap<>();
-        pages().all(
-                        servicesPath(),
-                        servicesSearch(namespace),
-                        PAGE_SIZE,
-                        "serviceList",
-                        json -> Map.entry(serviceName(namespace, json), counts(json)))
+        Function<JsonObject, Map.Entry<ServiceName, OtherSide.Counts>> entry =
+                json -> Map.entry(serviceName(namespace, json), counts(json));
+        pages().all(servicesPath(), servicesSearch(namespace), PAGE_SIZE, "serviceList", entry)
                 .forEach(one -> all.put(one.getKey(), one.getValue()));
         return all;
     }

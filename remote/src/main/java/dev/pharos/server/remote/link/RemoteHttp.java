@@ -115,12 +115,11 @@ public final class RemoteHttp implements AutoCloseable {
                 text.substring(0, Math.min(text.length(), 4 * REASON_MAX))
                         .replaceAll("[\\p{Cc}\\s]+", " ")
                         .strip();
-        return line.length() <= REASON_MAX
-                ? line
-                : line.substring(
-                                0,
-                                line.offsetByCodePoints(0, line.codePointCount(0, REASON_MAX) - 1))
-                        + "…";
+        if (line.length() <= REASON_MAX) {
+            return line;
+        }
+        int end = line.offsetByCodePoints(0, line.codePointCount(0, REASON_MAX) - 1);
+        return line.substring(0, end) + "…";
     }
 
     /** Shortens a phrase. A quotation that is cut off gets its closing mark. */

@@ -154,10 +154,8 @@ final class SingleCopies {
         List<Instance> current = expiring.isEmpty() ? List.of() : read();
         for (Instance copy : expiring) {
             if (current.stream()
-                    .noneMatch(
-                            one ->
-                                    one.address().equals(copy.address())
-                                            && CopyRules.keepsAddress(one, copy, mark))) {
+                    .filter(one -> one.address().equals(copy.address()))
+                    .noneMatch(one -> CopyRules.keepsAddress(one, copy, mark))) {
                 api.register(service, copy, Optional.empty());
             }
         }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -64,7 +65,7 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
         return switch (webhook.format()) {
             case JSON -> json(webhook, events, links, nowMillis / 1000);
             case DINGTALK -> withBody(dingTalkUrl(webhook, nowMillis), textMessage(text));
-            case FEISHU -> feishu(webhook, text, nowMillis / 1000);
+            case FEISHU -> withBody(webhook.url(), feishuMessage(webhook, text, nowMillis / 1000));
             case WECOM -> withBody(webhook.url(), textMessage(text));
             case SLACK ->
                     withBody(
@@ -83,14 +84,12 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
      */
     private static WebhookMessage json(
             Webhook webhook, List<WebhookEvent> events, ConsoleLinks links, long seconds) {
+        BiConsumer<JsonWriter, WebhookEvent> event = (json, one) -> write(json, one, links);
         byte[] body =
                 JsonWriter.object(
                         json ->
                                 json.text("webhook", webhook.name())
-                                        .objects(
-                                                "events",
-                                                events,
-                                                (to, one) -> write(to, one, links)));
+                                        .objects("events", events, event));
         Map<String, String> headers =
                 new TreeMap<>(Map.of("X-Pharos-Timestamp", Long.toString(seconds)));
         if (!webhook.secret().isEmpty()) {
@@ -128,18 +127,15 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
      * Creates a message for Feishu. Its signature is in the body. The signature is the HMAC of an
      * empty text, with the timestamp and the secret as the key.
      */
-    private static WebhookMessage feishu(Webhook webhook, String text, long seconds) {
-        return withBody(
-                webhook.url(),
-                json -> {
-                    if (!webhook.secret().isEmpty()) {
-                        byte[] sign = hmac(seconds + "\n" + webhook.secret(), "");
-                        json.text("timestamp", Long.toString(seconds))
-                                .text("sign", Base64.getEncoder().encodeToString(sign));
-                    }
-                    json.text("msg_type", "text")
-                            .object("content", inner -> inner.text("text", text));
-                });
+    private static Consumer<JsonWriter> feishuMessage(Webhook webhook, String text, long seconds) {
+        return json -> {
+            if (!webhook.secret().isEmpty()) {
+                byte[] sign = hmac(seconds + "\n" + webhook.secret(), "");
+                json.text("timestamp", Long.toString(seconds))
+                        .text("sign", Base64.getEncoder().encodeToString(sign));
+            }
+            json.text("msg_type", "text").object("content", inner -> inner.text("text", text));
+        };
     }
 
     private static WebhookMessage withBody(String url, Consumer<JsonWriter> members) {

@@ -16,7 +16,6 @@ import dev.pharos.server.service.link.side.RefusedException;
 import dev.pharos.server.service.link.side.Survey;
 import dev.pharos.server.service.link.side.ThisSide;
 import dev.pharos.server.spi.link.LinkProblem;
-import dev.pharos.server.spi.link.LinkProblem.Kind;
 import dev.pharos.server.spi.link.LinkStatus.Names;
 import java.io.IOException;
 import java.util.List;
@@ -97,7 +96,7 @@ public record LinkPreview(
                         imports.add(service, CopyRules.imports(link, service, ours, theirs));
                         exports.add(service, CopyRules.exports(link, service, ours, theirs));
                     } catch (RefusedException e) {
-                        problems.add(Kind.UNREADABLE_THERE.at(service, Phrase.messageOf(e)));
+                        problems.add(LinkProblem.unreadable(service, e));
                     }
                 });
         ConfigPlan plan = ConfigPlan.preview(here, other, new LinkView.Entry(link, 0), survey);

@@ -211,11 +211,8 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
                 && runner.isCaughtUp()
                 && entry.takeOverTerm() < term(cluster)
                 && recording.add(name)) {
-            var _ =
-                    here.log()
-                            .log()
-                            .append(new LinkCommand.TakeOver(name, term(cluster)))
-                            .whenComplete((_, _) -> recording.remove(name));
+            var command = new LinkCommand.TakeOver(name, term(cluster));
+            var _ = here.log().log().append(command).whenComplete((_, _) -> recording.remove(name));
         }
     }
 
@@ -249,18 +246,19 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
 
     private <T> CompletionStage<T> withRunner(String link, Function<LinkRunner, T> action) {
         return CompletableFuture.supplyAsync(
-                () -> {
-                    step(); // applies a change of the link that the caller has just made
-                    LinkRunner runner = runners.get(link);
-                    if (runner == null) {
-                        throw FaultException.unavailable(
-                                new Phrase("the node {address} has not started the link yet")
-                                        .with("address", address()),
-                                new Phrase("try again in a few seconds"));
-                    }
-                    return action.apply(runner);
-                },
-                here.runtime().tasks());
+                () -> action.apply(requireRunner(link)), here.runtime().tasks());
+    }
+
+    private LinkRunner requireRunner(String link) {
+        step(); // applies a change of the link that the caller has just made
+        LinkRunner runner = runners.get(link);
+        if (runner == null) {
+            throw FaultException.unavailable(
+                    new Phrase("the node {address} has not started the link yet")
+                            .with("address", address()),
+                    new Phrase("try again in a few seconds"));
+        }
+        return runner;
     }
 
     /** Waits until another node has taken over all links, or until the timeout has passed. */

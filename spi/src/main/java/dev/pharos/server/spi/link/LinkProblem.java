@@ -204,4 +204,9 @@ public record LinkProblem(
                         .thenComparing(one -> one.item.english());
         return all.stream().sorted(order).distinct().limit(LinkStatus.LISTED_MAX).toList();
     }
+
+    /** Returns the problem that an item cannot be read on the other side. */
+    public static LinkProblem unreadable(Object item, Exception cause) {
+        return Kind.UNREADABLE_THERE.at(item, Phrase.messageOf(cause));
+    }
 }

@@ -17,11 +17,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The writes that bring the configurations of both sides in sync. Creating a plan changes nothing.
@@ -93,9 +93,9 @@ public final class ConfigPlan {
             List<Namespace> namespaces,
             Set<ConfigKey> newGrays) {
         ConfigPlan plan = new ConfigPlan(local, entry);
+        List<ConfigKey> keys = entry.synced().values().stream().map(LinkView.Synced::key).toList();
         Map<Namespace, Set<ConfigKey>> recorded =
-                entry.synced().values().stream()
-                        .map(LinkView.Synced::key)
+                keys.stream()
                         .filter(key -> !GrayItems.includes(key))
                         .collect(Collectors.groupingBy(ConfigKey::namespace, Collectors.toSet()));
         for (Namespace namespace : namespaces) {
@@ -107,23 +107,17 @@ public final class ConfigPlan {
                         recorded.getOrDefault(namespace, Set.of()),
                         other.unclear(namespace));
             } catch (IOException e) {
-                plan.problems.add(
-                        Kind.UNREADABLE_THERE.at(
-                                new Phrase("configurations of the namespace {namespace}")
-                                        .with("namespace", namespace),
-                                Phrase.messageOf(e)));
+                Phrase item = new Phrase("configurations of the namespace {namespace}");
+                plan.problems.add(LinkProblem.unreadable(item.with("namespace", namespace), e));
             }
         }
         if (other.revealsDetails() && entry.link().configs().direction() != Link.Direction.NONE) {
-            Stream.concat(
-                            Stream.concat(newGrays.stream(), local.withGrays().stream())
-                                    .map(GrayItems::itemOf),
-                            entry.synced().values().stream()
-                                    .map(LinkView.Synced::key)
-                                    .filter(GrayItems::includes))
-                    .filter(item -> namespaces.contains(item.namespace()))
-                    .distinct()
-                    .forEach(item -> plan.compareGray(other, item));
+            Set<ConfigKey> items = new LinkedHashSet<>();
+            newGrays.forEach(key -> items.add(GrayItems.itemOf(key)));
+            local.withGrays().forEach(key -> items.add(GrayItems.itemOf(key)));
+            keys.stream().filter(GrayItems::includes).forEach(items::add);
+            items.removeIf(item -> !namespaces.contains(item.namespace()));
+            items.forEach(item -> plan.compareGray(other, item));
         }
         plan.withholdMassRemoval(recorded.values().stream().mapToInt(Set::size).sum());
         return plan;
@@ -143,7 +137,7 @@ public final class ConfigPlan {
                     GrayItems.md5(GrayItems.read(local, item)),
                     GrayItems.md5(GrayItems.read(other, item)));
         } catch (IOException e) {
-            problems.add(Kind.UNREADABLE_THERE.at(item, Phrase.messageOf(e)));
+            problems.add(LinkProblem.unreadable(item, e));
         }
     }
 
@@ -335,9 +329,8 @@ public final class ConfigPlan {
 
     /** Returns the problems, including the writes that wait for the consent of an operator. */
     public List<LinkProblem> allProblems() {
-        return Stream.concat(
-                        problems.stream(),
-                        withheld.stream().map(one -> one.reason().at(one.step().key())))
-                .toList();
+        List<LinkProblem> all = new ArrayList<>(problems);
+        withheld.forEach(one -> all.add(one.reason().at(one.step().key())));
+        return all;
     }
 }

@@ -188,26 +188,23 @@ public final class ConfigSync {
         refused.keySet().retainAll(attempts);
         Queue<Step> done = new ConcurrentLinkedQueue<>();
         AtomicBoolean isSettled = new AtomicBoolean(true);
+        Parallel.Action<Step> write =
+                step -> {
+                    if (mayWrite.getAsBoolean() && write(step, local, other)) {
+                        done.add(step);
+                    } else {
+                        isSettled.set(false);
+                    }
+                };
         Parallel.each(
                 here.runtime(),
                 plan.steps,
-                step ->
-                        attempt(
-                                Attempt.of(step),
-                                () -> {
-                                    if (!mayWrite.getAsBoolean() || !write(step, local, other)) {
-                                        isSettled.set(false);
-                                    } else {
-                                        done.add(step);
-                                    }
-                                }));
+                step -> attempt(Attempt.of(step), () -> write.run(step)));
         record(link, revision, plan.recordsAfter(done));
         long copied =
                 done.stream()
-                        .filter(
-                                step ->
-                                        step.action() == ConfigPlan.Action.COPY
-                                                && !GrayItems.includes(step.key()))
+                        .filter(step -> step.action() == ConfigPlan.Action.COPY)
+                        .filter(step -> !GrayItems.includes(step.key()))
                         .count();
         if (mayWrite.getAsBoolean()) {
             details.ifPresent(one -> one.checkSome(local, other, plan.keysThere));

@@ -28,11 +28,9 @@ final class GrayItems {
 
     /** Returns the configuration of a gray item. Any other key is returned unchanged. */
     static ConfigKey configOf(ConfigKey key) {
+        int length = key.dataId().length() - SUFFIX.length();
         return includes(key)
-                ? new ConfigKey(
-                        key.namespace(),
-                        key.group(),
-                        key.dataId().substring(0, key.dataId().length() - SUFFIX.length()))
+                ? new ConfigKey(key.namespace(), key.group(), key.dataId().substring(0, length))
                 : key;
     }
 

@@ -32,14 +32,10 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
 
     @Override
     public void createNamespace(NamespaceDefinition namespace) throws RefusedException {
+        Caller caller = ThisSide.caller(link, "");
+        String id = namespace.namespace().id();
         ThisSide.await(
-                () ->
-                        here.namespaces()
-                                .create(
-                                        ThisSide.caller(link, ""),
-                                        namespace.namespace().id(),
-                                        namespace.name(),
-                                        namespace.desc()));
+                () -> here.namespaces().create(caller, id, namespace.name(), namespace.desc()));
     }
 
     void removeNamespace(Namespace namespace) throws RefusedException {

@@ -31,11 +31,8 @@ record CallComparison(Map<Instance.Address, Double> here, Map<Instance.Address, 
     record Listed(List<Instance> instances, boolean isProtected) {
         private Map<Instance.Address, Double> called(Set<Instance.Address> addresses) {
             return instances.stream()
-                    .filter(
-                            one ->
-                                    addresses.contains(one.address())
-                                            && one.withHealthy(one.healthy() || isProtected)
-                                                    .isCallable())
+                    .filter(one -> addresses.contains(one.address()))
+                    .filter(one -> one.withHealthy(one.healthy() || isProtected).isCallable())
                     .collect(Collectors.toMap(Instance::address, Instance::weight, Math::max));
         }
 

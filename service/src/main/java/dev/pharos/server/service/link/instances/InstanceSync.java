@@ -137,19 +137,19 @@ public final class InstanceSync {
     }
 
     private LinkedService service(ServiceName name) {
-        return services.computeIfAbsent(
+        return services.computeIfAbsent(name, this::newService);
+    }
+
+    private LinkedService newService(ServiceName name) {
+        List<Instance> adopted =
+                localCopies.listed(name).stream().map(CopyMark::removeFrom).toList();
+        losses.observe(name, !adopted.isEmpty(), runtime.steadyMillis());
+        return new LinkedService(
+                runtime,
                 name,
-                _ -> {
-                    List<Instance> adopted =
-                            localCopies.listed(name).stream().map(CopyMark::removeFrom).toList();
-                    losses.observe(name, !adopted.isEmpty(), runtime.steadyMillis());
-                    return new LinkedService(
-                            runtime,
-                            name,
-                            localCopies.writer(name),
-                            new RemoteList(adopted, runtime.steadyMillis()),
-                            !hasCaughtUp);
-                });
+                localCopies.writer(name),
+                new RemoteList(adopted, runtime.steadyMillis()),
+                !hasCaughtUp);
     }
 
     private void withService(ServiceName name, Consumer<LinkedService> action) {
@@ -348,12 +348,11 @@ public final class InstanceSync {
         if (!isCurrent(readBy)) {
             unconfirm(service); // the session has ended in the meantime
         }
-        losses.observe(service.name, service.remote.hasOriginals(), nowMillis)
-                .forEach(
-                        (name, holdMillis) -> {
-                            withService(name, one -> one.remote.hold(holdMillis));
-                            imports.addUrgent(name);
-                        });
+        var holds = losses.observe(service.name, service.remote.hasOriginals(), nowMillis);
+        for (Map.Entry<ServiceName, Long> hold : holds.entrySet()) {
+            withService(hold.getKey(), one -> one.remote.hold(hold.getValue()));
+            imports.addUrgent(hold.getKey());
+        }
         if (isFirst) {
             service.needsImport = true;
             imports.add(service.name);
@@ -445,12 +444,11 @@ public final class InstanceSync {
             }
             if (service.imported.copies() > 0 && !service.remote.hasStoppedNormally()) {
                 LinkStatus.Stale kept = source(service).stale();
+                int copies = Math.min(kept.instances(), service.imported.copies());
                 stale =
                         stale.plus(
                                 new LinkStatus.Stale(
-                                        Math.min(kept.instances(), service.imported.copies()),
-                                        kept.ageSeconds(),
-                                        kept.leftSeconds()));
+                                        copies, kept.ageSeconds(), kept.leftSeconds()));
             }
             if (service.remote.hasOriginals()) {
                 servicesThere.add(service.name);

@@ -43,16 +43,14 @@ final class LocalCopies {
      * too, so that they keep the health that the other side has determined.
      */
     BatchWriter writer(ServiceName service) {
-        return new BatchWriter(
-                here.runtime(),
-                batch -> {
-                    List<Instance> ephemeral =
-                            batch.stream().map(one -> one.withEphemeral(true)).toList();
-                    register(service, ephemeral);
-                    if (isClosed) {
-                        close(); // this registration may have arrived after the first close
-                    }
-                });
+        return new BatchWriter(here.runtime(), batch -> write(service, batch));
+    }
+
+    private void write(ServiceName service, List<Instance> batch) throws IOException {
+        register(service, batch.stream().map(one -> one.withEphemeral(true)).toList());
+        if (isClosed) {
+            close(); // this registration may have arrived after the first close
+        }
     }
 
     /**

@@ -129,13 +129,11 @@ final class RemoteList {
             lastOriginals = List.of();
         }
         long leftMillis = Math.min(holdMillis, graceMillis) - ageMillis;
-        return leftMillis <= 0 || lastOriginals.isEmpty()
-                ? Source.NONE
-                : new Source(
-                        lastOriginals,
-                        new LinkStatus.Stale(
-                                lastOriginals.size(),
-                                ageMillis / 1_000,
-                                Math.ceilDiv(leftMillis, 1_000)));
+        if (leftMillis <= 0 || lastOriginals.isEmpty()) {
+            return Source.NONE;
+        }
+        long leftSeconds = Math.ceilDiv(leftMillis, 1_000);
+        var stale = new LinkStatus.Stale(lastOriginals.size(), ageMillis / 1_000, leftSeconds);
+        return new Source(lastOriginals, stale);
     }
 }

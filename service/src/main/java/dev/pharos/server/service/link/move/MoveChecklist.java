@@ -316,16 +316,15 @@ public record MoveChecklist(
     }
 
     private MoveStep historyStep() {
-        return scan.sharesDatabase
-                ? plain(Topic.HISTORY, State.DONE, Phrase.EMPTY)
-                : plain(
-                        Topic.HISTORY,
-                        State.STAYS_BEHIND,
-                        new Phrase(
-                                        "the earlier versions of configurations are not copied. If"
-                                                + " you need them, keep the database or the data"
-                                                + " folder of {link}")
-                                .with("link", name()));
+        if (scan.sharesDatabase) {
+            return plain(Topic.HISTORY, State.DONE, Phrase.EMPTY);
+        }
+        Phrase text =
+                new Phrase(
+                        "the earlier versions of configurations are not copied. If"
+                                + " you need them, keep the database or the data"
+                                + " folder of {link}");
+        return plain(Topic.HISTORY, State.STAYS_BEHIND, text.with("link", name()));
     }
 
     /** Returns a step without a command and without items. */

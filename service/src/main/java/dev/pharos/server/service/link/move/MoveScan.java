@@ -111,19 +111,18 @@ public final class MoveScan {
 
     /** Starts the scan in the background. */
     public void start() {
-        here.runtime()
-                .tasks()
-                .execute(
-                        () -> {
-                            attempt(
-                                    this::run,
-                                    Topic.APPLICATIONS,
-                                    Topic.CONFIGURATIONS,
-                                    Topic.GRAY_RELEASES,
-                                    Topic.SERVICE_SETTINGS,
-                                    Topic.PERSISTENT_INSTANCES);
-                            done.complete(here.runtime().steadyMillis());
-                        });
+        here.runtime().tasks().execute(this::runToEnd);
+    }
+
+    private void runToEnd() {
+        attempt(
+                this::run,
+                Topic.APPLICATIONS,
+                Topic.CONFIGURATIONS,
+                Topic.GRAY_RELEASES,
+                Topic.SERVICE_SETTINGS,
+                Topic.PERSISTENT_INSTANCES);
+        done.complete(here.runtime().steadyMillis());
     }
 
     private void run() throws IOException {

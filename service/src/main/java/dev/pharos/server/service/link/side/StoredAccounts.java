@@ -9,7 +9,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -52,26 +51,21 @@ public record StoredAccounts(List<User> users, List<Permission> permissions) {
     /** Returns the users of another server who lack their account, a role or a permission here. */
     public List<String> lacking(StoredAccounts other) {
         Set<Permission> granted = Set.copyOf(permissions);
-        Set<String> incomplete =
-                other.permissions.stream()
-                        .filter(
-                                one ->
-                                        !granted.contains(one)
-                                                && !Permission.isExpression(one.resource()))
-                        .map(Permission::role)
-                        .collect(Collectors.toSet());
-        Predicate<User> hasRoles =
-                user ->
-                        find(user.name())
-                                .filter(own -> own.roles().containsAll(user.roles()))
-                                .isPresent();
-        return other.users.stream()
-                .filter(
-                        user ->
-                                !Collections.disjoint(user.roles(), incomplete)
-                                        || !hasRoles.test(user))
-                .map(User::name)
-                .toList();
+        Set<String> incomplete = new HashSet<>();
+        for (Permission one : other.permissions) {
+            if (!granted.contains(one) && !Permission.isExpression(one.resource())) {
+                incomplete.add(one.role());
+            }
+        }
+        List<String> names = new ArrayList<>();
+        for (User user : other.users) {
+            Optional<User> own = find(user.name());
+            boolean hasRoles = own.isPresent() && own.get().roles().containsAll(user.roles());
+            if (!hasRoles || !Collections.disjoint(user.roles(), incomplete)) {
+                names.add(user.name());
+            }
+        }
+        return names;
     }
 
     /** Returns the users, roles and permissions that exist here, but not on another server. */

@@ -6,7 +6,6 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.spi.link.LinkProblem;
-import dev.pharos.server.spi.link.LinkProblem.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,19 +57,14 @@ public record Survey(
         List<LinkProblem> problems = new ArrayList<>();
         for (Namespace namespace : namespaces) {
             try {
-                other.services(namespace)
-                        .forEach(
-                                (service, counts) -> {
-                                    if (counts.all() > 0 && scope.includes(service)) {
-                                        services.put(service, counts);
-                                    }
-                                });
+                for (var service : other.services(namespace).entrySet()) {
+                    if (service.getValue().all() > 0 && scope.includes(service.getKey())) {
+                        services.put(service.getKey(), service.getValue());
+                    }
+                }
             } catch (IOException e) {
-                problems.add(
-                        Kind.UNREADABLE_THERE.at(
-                                new Phrase("services of the namespace {namespace}")
-                                        .with("namespace", namespace),
-                                Phrase.messageOf(e)));
+                Phrase item = new Phrase("services of the namespace {namespace}");
+                problems.add(LinkProblem.unreadable(item.with("namespace", namespace), e));
             }
         }
         return new Survey(link, definedThere, List.copyOf(namespaces), services, problems);
