@@ -7,7 +7,6 @@ import static dev.pharos.server.api.endpoint.Field.header;
 import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.config.ConfigCommand.Expected;
-import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.ConfigReader;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
@@ -83,12 +82,6 @@ public final class ConfigParams {
             exact("configDetail").about("a text that the content must contain").or("");
 
     private ConfigParams() {}
-
-    /** Returns metadata with only the fields that the console can edit. */
-    public static ConfigMetadata metadata(
-            Optional<String> app, Optional<List<String>> tags, Optional<String> desc) {
-        return ConfigMetadata.of(app, tags, desc);
-    }
 
     /**
      * Returns the search criteria of API v3.

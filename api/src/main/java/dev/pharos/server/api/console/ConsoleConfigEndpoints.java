@@ -24,7 +24,6 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.api.config.ConfigParams;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoint.Form;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -125,7 +124,7 @@ public record ConsoleConfigEndpoints(
     private static final Param<Optional<String>> NEW_DESC =
             raw("desc").as(String::strip).optional();
     private static final Param<ConfigMetadata> NEW_METADATA =
-            Param.of(NEW_APP, NEW_TAGS, NEW_DESC, ConfigParams::metadata);
+            Param.of(NEW_APP, NEW_TAGS, NEW_DESC, ConfigMetadata::of);
     private static final Param<Optional<Long>> BASE_ROW =
             raw("row")
                     .as(ConsoleConfigEndpoints::requireRow)

@@ -29,7 +29,7 @@ final class ClusterFounder {
     private final ClusterMembership.Dependencies parts;
     private final FormationDelay formationDelay;
     private volatile ClusterFormation formation =
-            ClusterFormation.Waiting.briefly("this node is starting");
+            ClusterFormation.Waiting.briefly(new Phrase("this node is starting"));
 
     private volatile Optional<SeedNodes> excluded = Optional.empty();
 

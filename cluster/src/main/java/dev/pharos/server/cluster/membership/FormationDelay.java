@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import java.time.Duration;
 
 /**
@@ -13,7 +14,8 @@ final class FormationDelay {
 
     private final NodeId self;
     private final Duration stableTime;
-    private ClusterFormation before = ClusterFormation.Waiting.briefly("this node is starting");
+    private ClusterFormation before =
+            ClusterFormation.Waiting.briefly(new Phrase("this node is starting"));
     private long sinceMillis;
 
     FormationDelay(NodeId self, Duration stableTime) {
