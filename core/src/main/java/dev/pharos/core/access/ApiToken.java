@@ -38,7 +38,7 @@ public record ApiToken(
         return expiresMillis != 0 && nowMillis >= expiresMillis;
     }
 
-    /** Returns the time of the expiry in whole seconds, for messages. */
+    /** Returns the time of the expiry in whole seconds. Call this only for a token that expires. */
     public Instant expiry() {
         return Instant.ofEpochSecond(expiresMillis / 1000);
     }

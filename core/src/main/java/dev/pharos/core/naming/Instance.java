@@ -40,7 +40,7 @@ public record Instance(
         return at(service, new Address(ip, port, DEFAULT_CLUSTER));
     }
 
-    /** Works like {@link #at(ServiceName, String, int)}, in the cluster of the address. */
+    /** Returns a healthy, enabled, ephemeral instance at this address, with the default id. */
     public static Instance at(ServiceName service, Address at) {
         String id = defaultId(at.ip, at.port, at.cluster, service);
         return new Instance(

@@ -443,8 +443,11 @@ public final class PushDispatcher {
                 () -> {
                     Map<ConfigKey, String> watched = new TreeMap<>();
                     for (var entry : clientSubscriptions.entrySet()) {
-                        if (entry.getKey().subscriber().ip().equals(ip)) {
-                            watched.putAll(entry.getValue().of(entry.getKey()).configs());
+                        PushChannel channel = entry.getKey();
+                        if (channel.subscriber().ip().equals(ip)) {
+                            for (ConfigKey key : entry.getValue().configs) {
+                                watched.put(key, channel.md5(key));
+                            }
                         }
                     }
                     return watched;

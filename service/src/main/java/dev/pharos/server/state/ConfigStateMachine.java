@@ -59,7 +59,10 @@ public final class ConfigStateMachine implements ConfigReplica {
     private final SingleWriterQueue queue;
     private final Map<ConfigKey, EncodedValue<ConfigView>> views = new ConcurrentHashMap<>();
 
-    /** The same views in the order of their keys. Lookups use the faster hash map. */
+    /**
+     * The same views in the order of their keys. Lookups use the faster hash map. Only the writer
+     * changes the two maps, and any thread can read them without a lock.
+     */
     private final NavigableMap<ConfigKey, EncodedValue<ConfigView>> ordered =
             new ConcurrentSkipListMap<>();
 

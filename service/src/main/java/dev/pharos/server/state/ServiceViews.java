@@ -133,7 +133,18 @@ final class ServiceViews {
         return new AbstractCollection<>() {
             @Override
             public Iterator<EncodedValue<ServiceView>> iterator() {
-                return all.stream().map(current -> current.view).iterator();
+                Iterator<CurrentView> next = all.iterator();
+                return new Iterator<>() {
+                    @Override
+                    public boolean hasNext() {
+                        return next.hasNext();
+                    }
+
+                    @Override
+                    public EncodedValue<ServiceView> next() {
+                        return next.next().view;
+                    }
+                };
             }
 
             @Override

@@ -88,7 +88,7 @@ public record ClientTls(Optional<TrustFile> trust, Optional<CertificateFiles> ow
         }
     }
 
-    /** Returns a failure whose text has the message of the cause as its {@code {reason}}. */
+    /** Returns an exception with this text. Fills {@code {reason}} with the cause's message. */
     static IOException failure(Phrase text, GeneralSecurityException cause) {
         return new PhrasedException(text.with("reason", Phrase.messageOf(cause)), cause);
     }

@@ -103,10 +103,10 @@ public final class TlsPort implements AutoCloseable {
     public void connect(Channel channel, Runnable plain) {
         SslHandler handler = certificates.context().client().newHandler(channel.alloc(), tasks);
         channel.pipeline().addFirst(HANDLER, handler);
-        var _ = handler.handshakeFuture().addListener(done -> fallBack(done, plain));
+        var _ = handler.handshakeFuture().addListener(done -> fallBackIfPlain(done, plain));
     }
 
-    private void fallBack(Future<?> handshake, Runnable plain) {
+    private void fallBackIfPlain(Future<?> handshake, Runnable plain) {
         if (isPlainAllowed && !handshake.isSuccess() && isWithoutTls(handshake.cause())) {
             plain.run();
         }

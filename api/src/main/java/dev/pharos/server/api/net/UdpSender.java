@@ -29,9 +29,9 @@ import java.util.zip.GZIPOutputStream;
  * Sends datagrams and waits for their acknowledgements on the same socket. Thread-safe. Sending
  * never blocks.
  *
- * <p>A datagram that is not acknowledged in time is sent once more. After a second timeout, it
- * counts as lost. An acknowledgement is matched to its datagram by the packet number alone. Its
- * source address is ignored, because a NAT may change that address.
+ * <p>A datagram that is not acknowledged in time is sent once more. After a second timeout, it is
+ * dropped. An acknowledgement is matched to its datagram by the packet number alone. Its source
+ * address is ignored, because a NAT may change that address.
  */
 public final class UdpSender implements AutoCloseable {
     private static final int ZIPPED_FROM_BYTES = 1024;
@@ -45,8 +45,8 @@ public final class UdpSender implements AutoCloseable {
      * The limits of the sender.
      *
      * @param timeout how long each of the two attempts waits for an acknowledgement
-     * @param pendingMax the maximum number of unacknowledged packets. Further packets are sent
-     *     once, and count as lost. The same happens when the packets take too much memory.
+     * @param pendingMax the maximum number of unacknowledged packets. Further packets are sent only
+     *     once. The same happens when the packets take too much memory.
      */
     public record Limits(Duration timeout, int pendingMax) {
         public static Limits standard() {
@@ -55,12 +55,11 @@ public final class UdpSender implements AutoCloseable {
     }
 
     /**
-     * The callback of one packet. It runs on an event loop, and is not told if the packet is lost.
+     * Receives the acknowledgement of one packet, on an event loop. A lost packet is not reported.
      */
     public interface DeliveryCallback {
         /**
-         * Returns whether a newer packet has replaced this packet. A replaced packet is not sent,
-         * and counts as lost.
+         * Returns whether a newer packet has replaced this packet. A replaced packet is not sent.
          */
         boolean isOvertaken();
 
@@ -129,8 +128,8 @@ public final class UdpSender implements AutoCloseable {
     }
 
     /**
-     * Cancels a packet whose content is outdated. The packet counts as lost and is not sent again.
-     * Does nothing if the packet was already acknowledged or lost.
+     * Cancels a packet whose content is outdated. The packet is not sent again. Does nothing if the
+     * packet was already acknowledged or lost.
      */
     public void withdraw(long id) {
         onLoop(() -> take(id));
@@ -224,7 +223,7 @@ public final class UdpSender implements AutoCloseable {
         }
 
         /**
-         * Ignores errors such as an unreachable receiver. The packet counts as lost anyway when no
+         * Ignores errors such as an unreachable receiver. The packet is dropped anyway when no
          * acknowledgement arrives.
          */
         @Override

@@ -2,6 +2,7 @@ package dev.pharos.server.api.net;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -118,7 +119,8 @@ final class UdpSenderTest {
         sender.close();
         loops.close();
         RecordedDelivery delivery = new RecordedDelivery();
-        sender.send(receiver(), 10, "late".getBytes(UTF_8), delivery);
+        assertThatCode(() -> sender.send(receiver(), 10, "late".getBytes(UTF_8), delivery))
+                .doesNotThrowAnyException();
         assertThat(sender.budget().used()).isZero();
         assertThat(delivery.delivery).isNotDone();
     }

@@ -69,7 +69,12 @@ public final class UserCli {
 
         void print(OutputFormat format, String name, String password) {
             format.result(
-                    json -> json.text("username", name).text("password", isRead ? null : password));
+                    json -> {
+                        json.text("username", name);
+                        if (!isRead) {
+                            json.text("password", password);
+                        }
+                    });
             format.line(
                     isRead
                             ? new Phrase("user {name}").with("name", name)

@@ -124,22 +124,26 @@ public final class SettingsCli implements Callable<Integer> {
     private void json(JsonWriter json, StartCheck.Checked checked) {
         LoadedSettings loaded = checked.loaded();
         json.flag("starts", true);
-        json.objects("settings", loaded.effectiveSettings(), SettingsCli::write);
+        json.objects(
+                "settings",
+                loaded.effectiveSettings(),
+                (to, one) -> place(to.text("key", one.key()).text("value", one.value()), one));
         json.objects(
                 "defaults",
                 defaults(loaded),
                 (to, key) -> to.text("key", key.name()).text("value", key.formattedDefault()));
-        json.objects("ignored", ignored(loaded), SettingsCli::write);
+        json.objects(
+                "ignored",
+                ignored(loaded),
+                (to, one) ->
+                        place(
+                                to.text("name", one.name()).text("reason", one.ignored().english()),
+                                one));
         json.texts("nodes", checked.seedList().map(SettingsCli::nodes).orElse(List.of()));
         json.texts("notes", Words.english(loaded.notes()));
     }
 
-    private static void write(JsonWriter json, GivenSetting givenSetting) {
-        if (givenSetting.isEffective()) {
-            json.text("key", givenSetting.key()).text("value", givenSetting.value());
-        } else {
-            json.text("name", givenSetting.name()).text("reason", givenSetting.ignored().english());
-        }
+    private static void place(JsonWriter json, GivenSetting givenSetting) {
         String source =
                 switch (givenSetting.source().kind()) {
                     case FILE -> "file";

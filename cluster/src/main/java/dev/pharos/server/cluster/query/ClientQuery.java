@@ -149,7 +149,7 @@ record ClientQuery<Q, A>(
         this(new PeerQuery<>(PeerNetwork.Topic.CLIENT_QUERY, number, question, answer), run);
     }
 
-    /** Returns a query that has no parameter, so an empty text is sent. The answer is a list. */
+    /** Returns a query without a parameter. It sends an empty text, and gets a list. */
     private static <T> ClientQuery<String, List<T>> withoutQuestion(
             int number, Format<T> item, Function<ClientDirectory, CompletionStage<List<T>>> run) {
         return new ClientQuery<>(

@@ -8,7 +8,6 @@ import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.FaultException;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
@@ -91,7 +90,7 @@ public final class AccountLog {
         }
         try {
             StageFailures.await(append(Caller.NODE, command));
-        } catch (FaultException e) {
+        } catch (RuntimeException e) {
             if (!isDone.getAsBoolean()) {
                 throw e;
             }

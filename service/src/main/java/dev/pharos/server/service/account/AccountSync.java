@@ -193,13 +193,15 @@ public final class AccountSync {
      */
     private void reportAdmin() {
         AccessView view = accounts.view();
+        if (hasAdmin(view.users().values()) || view.awaitsFirstAdmin()) {
+            findings.withdraw(FindingKind.NO_ADMINISTRATOR, "accounts");
+            return;
+        }
         String name = "admin";
         for (int i = 2; view.users().get(name).isPresent(); i++) {
             name = "admin" + i;
         }
-        findings.update(
-                !hasAdmin(view.users().values()) && !view.awaitsFirstAdmin(),
-                FindingKind.NO_ADMINISTRATOR.at(new Phrase("accounts")).with("name", name));
+        findings.report(FindingKind.NO_ADMINISTRATOR.at(new Phrase("accounts")).with("name", name));
     }
 
     private void exchange(NacosAccounts.Exchange tables, NacosAccounts.Accounts found)

@@ -61,12 +61,12 @@ record AssetStore(VersionStore store, AssetFormat format) {
                 config -> AssetName.owning(config.key(), config.metadata()));
     }
 
-    /** Groups configurations, and leaves out each configuration that belongs to no group. */
+    /** Groups configurations by a key, and skips each configuration that has no key. */
     private static <K> Map<K, List<Configuration>> grouped(
-            List<Configuration> configs, Function<Configuration, Optional<K>> groupOf) {
+            List<Configuration> configs, Function<Configuration, Optional<K>> keyOf) {
         Map<K, List<Configuration>> groups = new HashMap<>();
         for (Configuration config : configs) {
-            groupOf.apply(config)
+            keyOf.apply(config)
                     .ifPresent(
                             key -> groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(config));
         }

@@ -17,7 +17,8 @@ public interface ClientConnection {
      * @param clientIp the IP address against which gray releases are matched
      * @param clientVersion a text such as {@code Nacos-Java-Client:v2.5.1}, or empty if the client
      *     sent no version
-     * @param namespace only informational, because each request names its own namespace
+     * @param namespace the namespace that the client reported. It is only informational, because
+     *     each request names its own namespace
      * @param labels labels such as {@code source}, {@code module}, {@code AppName} and {@code
      *     app_*}
      * @param abilities empty for clients that send no abilities, such as versions 2.0 to 2.2 and

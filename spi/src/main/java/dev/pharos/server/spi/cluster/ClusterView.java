@@ -168,15 +168,15 @@ public interface ClusterView {
          * role recently.
          */
         public RaftStatus withUnknownRole() {
-            return withoutTimers(RaftRole.UNKNOWN);
+            return withRoleAndNoTimers(RaftRole.UNKNOWN);
         }
 
         /** Returns this status with both timers set to zero. */
         public RaftStatus withoutTimers() {
-            return withoutTimers(role);
+            return withRoleAndNoTimers(role);
         }
 
-        private RaftStatus withoutTimers(RaftRole newRole) {
+        private RaftStatus withRoleAndNoTimers(RaftRole newRole) {
             return new RaftStatus(
                     newRole, term, votedFor, leader, applied, Duration.ZERO, Duration.ZERO);
         }

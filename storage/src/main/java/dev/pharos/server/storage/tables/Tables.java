@@ -346,7 +346,7 @@ public final class Tables {
         return done(revision, RowId.of(0), RowId.of(0), command);
     }
 
-    /** Needs no {@link ConfigState}, because a change of a capacity is never refused. */
+    /** Writes the new capacity. This is never refused, so it needs no {@link ConfigState}. */
     private WrittenChange limit(Transaction to, LimitCapacity command, long revision)
             throws SQLException {
         SortedMap<Capacity.Scope, Capacity> before = capacities.lock(to.session(), command.scope());

@@ -306,8 +306,9 @@ public final class ConfigPlan {
     }
 
     /**
-     * Returns the namespaces that the link must create: only the source side has defined them, and
-     * the link copies something from them. A link never changes or removes a namespace.
+     * Returns the namespaces that the link must create. A namespace is needed if only the source
+     * defines it and the link copies something from it. A link never changes or removes a
+     * namespace.
      *
      * @param imports true if the source is the other side, false if it is this cluster
      */

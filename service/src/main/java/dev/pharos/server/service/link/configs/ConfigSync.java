@@ -188,7 +188,7 @@ public final class ConfigSync {
         refused.keySet().retainAll(attempts);
         Queue<Step> done = new ConcurrentLinkedQueue<>();
         AtomicBoolean isSettled = new AtomicBoolean(true);
-        Parallel.Action<Step> write =
+        Parallel.Action<Step> writeStep =
                 step -> {
                     if (mayWrite.getAsBoolean() && write(step, local, other)) {
                         done.add(step);
@@ -199,7 +199,7 @@ public final class ConfigSync {
         Parallel.each(
                 here.runtime(),
                 plan.steps,
-                step -> attempt(Attempt.of(step), () -> write.run(step)));
+                step -> attempt(Attempt.of(step), () -> writeStep.run(step)));
         record(link, revision, plan.recordsAfter(done));
         long copied =
                 done.stream()

@@ -28,10 +28,11 @@ final class GrayItems {
 
     /** Returns the configuration of a gray item. Any other key is returned unchanged. */
     static ConfigKey configOf(ConfigKey key) {
+        if (!includes(key)) {
+            return key;
+        }
         int length = key.dataId().length() - SUFFIX.length();
-        return includes(key)
-                ? new ConfigKey(key.namespace(), key.group(), key.dataId().substring(0, length))
-                : key;
+        return new ConfigKey(key.namespace(), key.group(), key.dataId().substring(0, length));
     }
 
     /** Reads a gray item. Blocks. */

@@ -184,7 +184,7 @@ public final class MoveScan {
         }
     }
 
-    /** Runs a check that all lines about services and instances depend on. */
+    /** Runs a check. If the check fails, the steps for services and instances stay open. */
     private void attemptForServices(IoTask check) {
         attempt(check, Topic.APPLICATIONS, Topic.SERVICE_SETTINGS, Topic.PERSISTENT_INSTANCES);
     }

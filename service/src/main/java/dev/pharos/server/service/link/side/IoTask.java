@@ -2,7 +2,10 @@ package dev.pharos.server.service.link.side;
 
 import java.io.IOException;
 
-/** A blocking step of a link or an import, whose caller records a failure and continues. */
+/**
+ * A blocking step of a link or an import. If the step fails, the caller records the failure and
+ * continues.
+ */
 public interface IoTask {
     void run() throws IOException;
 }

@@ -22,7 +22,7 @@ public final class LinkSession {
 
     public final OtherSide other;
     public final Link.Connection connection;
-    private final AtomicReference<@Nullable Phrase> failure = new AtomicReference<>();
+    private final AtomicReference<@Nullable Phrase> failure;
 
     /** The last poll of both sides' lists, or null before the first poll. */
     public volatile @Nullable Survey survey;
@@ -33,34 +33,13 @@ public final class LinkSession {
     /** Why the password no longer works although the session does, or an empty phrase. */
     public volatile Phrase loginFailure = Phrase.EMPTY;
 
-    /** Connects to one address. Blocks. */
     private LinkSession(
-            ThisSide here,
-            Link link,
-            String address,
-            BiConsumer<ServiceName, OtherSide.Pushed> onPush)
-            throws IOException {
-        OtherSide.Listener listener =
-                new OtherSide.Listener() {
-                    @Override
-                    public void pushed(ServiceName service, OtherSide.Pushed list) {
-                        if (failure.get() == null) {
-                            onPush.accept(service, list);
-                        }
-                    }
-
-                    @Override
-                    public void failed(Phrase reason) {
-                        fail(AT_ADDRESS.with("address", address).with("reason", reason));
-                    }
-                };
-        this.connection = link.connection();
-        this.other = here.connector().open(link, address, listener);
-        if (other.pharosId().equals(Optional.of(here.id().get()))) {
-            other.close();
-            throw new RefusedException(
-                    new Phrase("this address belongs to this cluster, not to another server"));
-        }
+            OtherSide other,
+            Link.Connection connection,
+            AtomicReference<@Nullable Phrase> failure) {
+        this.other = other;
+        this.connection = connection;
+        this.failure = failure;
     }
 
     /** Connects for a few requests, without pushes. Blocks. */
@@ -91,7 +70,7 @@ public final class LinkSession {
         boolean isLoginRefused = false;
         for (String address : addresses) {
             try {
-                return new LinkSession(here, link, address, onPush);
+                return open(here, link, address, onPush);
             } catch (IOException e) {
                 reasons.add(
                         AT_ADDRESS.with("address", address).with("reason", Phrase.messageOf(e)));
@@ -101,6 +80,43 @@ public final class LinkSession {
         throw isLoginRefused
                 ? new LoginException(Phrase.clauses(reasons))
                 : new PhrasedException(Phrase.clauses(reasons));
+    }
+
+    private static LinkSession open(
+            ThisSide here,
+            Link link,
+            String address,
+            BiConsumer<ServiceName, OtherSide.Pushed> onPush)
+            throws IOException {
+        AtomicReference<@Nullable Phrase> failure = new AtomicReference<>();
+        OtherSide other =
+                here.connector()
+                        .open(
+                                link,
+                                address,
+                                new OtherSide.Listener() {
+                                    @Override
+                                    public void pushed(ServiceName service, OtherSide.Pushed list) {
+                                        if (failure.get() == null) {
+                                            onPush.accept(service, list);
+                                        }
+                                    }
+
+                                    @Override
+                                    public void failed(Phrase reason) {
+                                        failure.compareAndSet(
+                                                null,
+                                                AT_ADDRESS
+                                                        .with("address", address)
+                                                        .with("reason", reason));
+                                    }
+                                });
+        if (other.pharosId().equals(Optional.of(here.id().get()))) {
+            other.close();
+            throw new RefusedException(
+                    new Phrase("this address belongs to this cluster, not to another server"));
+        }
+        return new LinkSession(other, link.connection(), failure);
     }
 
     /** Checks that the next session could log in too. Blocks. */
