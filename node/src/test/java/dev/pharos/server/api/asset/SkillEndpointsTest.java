@@ -229,6 +229,15 @@ final class SkillEndpointsTest {
     }
 
     @Test
+    void removesAlsoTheFilesThatNoVersionLists() throws Exception {
+        publish(Map.of("SKILL.md", MAIN));
+        node.publish(GROUP, "imported.md", "x");
+
+        assertThat(change("DELETE", "", "")).startsWith("200 ");
+        assertThat(node.answer("GET", "/v3/admin/cs/config/list", "")).contains("\"totalCount\":0");
+    }
+
+    @Test
     void hashesTheGroupsOfALongName() throws Exception {
         String name = "n__" + "x".repeat(61);
         upload("", Map.of("SKILL.md", MAIN.replace("pdf", name)));

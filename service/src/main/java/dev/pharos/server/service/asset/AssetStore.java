@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,7 +53,12 @@ record AssetStore(VersionStore store, AssetFormat format) {
     }
 
     /** An asset with the documents that it was read from, for a compare-and-set. */
-    record Loaded(AssetName name, Asset asset, Document state, Document published) {}
+    record Loaded(
+            AssetName name,
+            Asset asset,
+            Document state,
+            Document published,
+            List<Configuration> owned) {}
 
     /** Returns the readable configurations of each skill and prompt in a namespace. */
     Map<AssetName, List<Configuration>> scan(Caller caller, Namespace namespace) {
@@ -106,7 +112,7 @@ record AssetStore(VersionStore store, AssetFormat format) {
                         stored.details().withEnable(isEnabled),
                         labels,
                         List.copyOf(versions.values()));
-        return new Loaded(name, asset, state, published);
+        return new Loaded(name, asset, state, published, owned);
     }
 
     /** Makes exactly the versions online that the index lists. */
@@ -179,13 +185,26 @@ record AssetStore(VersionStore store, AssetFormat format) {
                 Optional.of(after).filter(one -> !one.versions().isEmpty()).map(format::text);
         edits.add(replace(before.state(), name, state));
 
-        Set<ConfigKey> kept = keys(name, after).collect(Collectors.toSet());
-        keys(name, before.asset())
-                .filter(key -> !kept.contains(key))
+        obsoleteFiles(before, after).stream()
                 .map(key -> store.read(caller, key))
                 .filter(file -> file.config().isPresent())
                 .forEach(file -> edits.add(file.remove()));
         return edits;
+    }
+
+    /**
+     * Returns the files to remove. If the whole asset is removed, the result includes the files
+     * that no version lists. An import can leave such files.
+     */
+    private static Set<ConfigKey> obsoleteFiles(Loaded before, Asset after) {
+        AssetName name = before.name();
+        Set<ConfigKey> obsolete = new TreeSet<>(keys(name, before.asset()).toList());
+        if (after.versions().isEmpty()) {
+            before.owned().forEach(config -> obsolete.add(config.key()));
+            obsolete.removeAll(List.of(name.state(), name.published()));
+        }
+        keys(name, after).forEach(obsolete::remove);
+        return obsolete;
     }
 
     private Optional<String> published(
