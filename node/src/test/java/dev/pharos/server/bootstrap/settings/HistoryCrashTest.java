@@ -33,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -159,7 +160,11 @@ final class HistoryCrashTest {
             Path copy = to.resolve(from.relativize(file));
             try {
                 if (!Files.exists(copy)) {
-                    Files.copy(file, copy);
+                    // The node keeps writing. A single pass could miss a record and include a later
+                    // record, which no crash can cause.
+                    do {
+                        Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+                    } while (Files.mismatch(file, copy) >= 0);
                 }
             } catch (NoSuchFileException gone) {
                 return visitFileFailed(file, gone);
