@@ -174,6 +174,16 @@ final class DatabaseAwayTest {
     }
 
     @Test
+    void appliesTheChangesMadeDuringItsLoadBeforeItAnswers() throws Exception {
+        StorageSettings settings = StorageNode.settings(server, NacosDatabase.OPERATOR);
+        try (StorageNode other = node();
+                StorageNode node =
+                        StorageNode.startSlowly(settings, () -> awaitBack(other, "late"))) {
+            assertThat(node.configs().formal(StorageNode.key("a"))).isPresent();
+        }
+    }
+
+    @Test
     void refusesWritesWhileTheDatabaseIsFrozen() throws Exception {
         try (StorageNode node = node()) {
             node.run(publication("a", "one"));

@@ -24,6 +24,8 @@ import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.log.CommitHandler;
 import dev.pharos.server.spi.store.ClusterStore;
+import dev.pharos.server.spi.store.ConfigReplica;
+import dev.pharos.server.spi.store.Decryption;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
@@ -40,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -63,6 +66,15 @@ final class StorageNode implements AutoCloseable {
     private StorageNode(
             StorageSettings settings, Optional<LocalCopy> copy, ConfigState.Snapshot former)
             throws IOException {
+        this(settings, copy, former, () -> {});
+    }
+
+    private StorageNode(
+            StorageSettings settings,
+            Optional<LocalCopy> copy,
+            ConfigState.Snapshot former,
+            Runnable duringLoad)
+            throws IOException {
         StateSettings standard = ComponentSettings.standard().state();
         PushDispatcher dispatcher =
                 new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
@@ -76,7 +88,7 @@ final class StorageNode implements AutoCloseable {
                         settings,
                         new DatabaseStore.Dependencies(
                                 handler,
-                                configs,
+                                new ObservedReplica(configs, duringLoad),
                                 new ChangeLogCodec(),
                                 copy.orElseGet(NoLocalCopy::new),
                                 findings,
@@ -96,6 +108,15 @@ final class StorageNode implements AutoCloseable {
 
     static StorageNode start(StorageSettings settings, LocalCopy copy) throws IOException {
         return new StorageNode(settings, Optional.of(copy), new ConfigState().snapshot());
+    }
+
+    /**
+     * Starts a node, and runs a task when the node has read the tables but does not serve them yet.
+     */
+    static StorageNode startSlowly(StorageSettings settings, Runnable duringLoad)
+            throws IOException {
+        return new StorageNode(
+                settings, Optional.empty(), new ConfigState().snapshot(), duringLoad);
     }
 
     /** Starts a node whose data folder has configurations. */
@@ -247,5 +268,29 @@ final class StorageNode implements AutoCloseable {
     public void close() {
         log.close();
         runtime.close();
+    }
+
+    private record ObservedReplica(ConfigReplica replica, Runnable beforeRestore)
+            implements ConfigReplica {
+        @Override
+        public CompletionStage<ConfigState.Snapshot> snapshot() {
+            return replica.snapshot();
+        }
+
+        @Override
+        public long bytes() {
+            return replica.bytes();
+        }
+
+        @Override
+        public Decryption decryption() {
+            return replica.decryption();
+        }
+
+        @Override
+        public CompletionStage<Long> restore(ConfigState.Snapshot snapshot) {
+            beforeRestore.run();
+            return replica.restore(snapshot);
+        }
     }
 }

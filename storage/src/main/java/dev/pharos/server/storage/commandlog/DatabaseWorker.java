@@ -377,6 +377,9 @@ final class DatabaseWorker {
             session.rollback();
         }
         applier.open(session, columns);
+        // Loading the tables can take seconds. Apply the changes from that time first, so that this
+        // node does not answer "not found" for them.
+        applier.follow(session);
         if (connector.hasOthers()) {
             ChangeLog.probe(session);
             session.rollback();
