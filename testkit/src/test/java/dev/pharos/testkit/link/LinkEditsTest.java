@@ -34,6 +34,16 @@ final class LinkEditsTest {
     /** Edits an instance as the console of Nacos does, which sends all metadata back. */
     private static void edit(
             Site site, String service, double weight, boolean isEnabled, String note) {
+        send("PUT", site, service, weight, isEnabled, note);
+    }
+
+    private static void send(
+            String method,
+            Site site,
+            String service,
+            double weight,
+            boolean isEnabled,
+            String note) {
         Map<String, String> metadata =
                 new TreeMap<>(site.listed(service).getFirst().textMap("metadata"));
         metadata.put("note", note);
@@ -42,7 +52,7 @@ final class LinkEditsTest {
                         JsonWriter.object(all -> metadata.forEach(all::text)),
                         StandardCharsets.UTF_8);
         site.instance(
-                "PUT",
+                method,
                 service,
                 81,
                 "weight",
@@ -95,6 +105,18 @@ final class LinkEditsTest {
         edit(away, service, 4, true, "edited");
         pair.here.awaitStatus("undone: somebody has changed", service + " 127.0.0.1:81");
         awaitOnBothSides(service, 4, true, "second");
+    }
+
+    /** A second node that runs the link registers its own copies, which can be outdated. */
+    @Test
+    void anOutdatedCopyFromAnotherNodeDoesNotChangeTheOriginal() {
+        pair.there.register("outdated", 81, "first", "weight", "2");
+        awaitOnBothSides("outdated", 2, true, "first");
+
+        send("POST", pair.here, "outdated", 0, true, "first");
+        pair.here.awaitStatus("outdated 127.0.0.1:81", "may be registered on both sides");
+        pair.here.deregister("outdated", 81);
+        awaitOnBothSides("outdated", 2, true, "first");
     }
 
     /** The link forgets idle services. A change of its services has the same effect at once. */

@@ -43,7 +43,13 @@ import org.slf4j.LoggerFactory;
 public final class LinkRunners implements LinkControl, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LinkRunners.class);
     private static final Duration STEP = Duration.ofMillis(250);
-    private static final long LEADERLESS_MILLIS = 3_000;
+
+    /**
+     * A node runs the links after this many steps without a leader, which take three seconds. Steps
+     * are counted instead of time, so that a pause of this node does not count.
+     */
+    private static final int LEADERLESS_STEPS = 12;
+
     private static final long ADOPTION_MILLIS = 3_000;
     private static final int LASTING_CHECKS = 3;
 
@@ -54,7 +60,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     private final Set<String> recording = ConcurrentHashMap.newKeySet();
     private final RepeatingTimer timer = new RepeatingTimer();
     private @Nullable FindingWatch watch;
-    private long leaderSeenMillis;
+    private long leaderlessSteps;
     private long followingSinceMillis;
     private volatile boolean leads;
 
@@ -63,7 +69,6 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
 
         this.view = view;
         this.findings = findings;
-        this.leaderSeenMillis = here.runtime().steadyMillis();
     }
 
     public void start() {
@@ -84,7 +89,6 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
         List<Link> links = here.log().links();
         if (watch == null && !timer.isClosed() && !links.isEmpty()) {
             NodeRuntime runtime = here.runtime();
-            leaderSeenMillis = runtime.steadyMillis();
             if (!view.isLeading()) {
                 runtime.tasks().execute(() -> warmUp(links.getFirst()));
             }
@@ -131,18 +135,15 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
             return;
         }
         ClusterView.Cluster cluster = view.now();
-        long nowMillis = here.runtime().steadyMillis();
         leads = cluster.isLeading();
-        if (leads || cluster.leader().isPresent()) {
-            leaderSeenMillis = nowMillis;
-        }
+        leaderlessSteps = leads || cluster.leader().isPresent() ? 0 : leaderlessSteps + 1;
         if (leads || cluster.leader().isEmpty()) {
-            followingSinceMillis = nowMillis;
+            followingSinceMillis = here.runtime().steadyMillis();
         }
         runners.values().removeIf(runner -> updateOrClose(runner, cluster));
 
         boolean standsIn =
-                nowMillis - leaderSeenMillis > LEADERLESS_MILLIS
+                leaderlessSteps > LEADERLESS_STEPS
                         && firstReachable(cluster).equals(cluster.self());
         // While this node replays its log, its links and instances may be outdated.
         if ((leads || standsIn) && !here.log().machine().isStale()) {

@@ -19,6 +19,7 @@ import dev.pharos.server.spi.link.LinkStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -119,17 +120,16 @@ public final class InstanceSync {
      *
      * @param isConfirmed whether the copies come from a current list of the other side
      */
-    private void observeEdits(LinkedService service, boolean isConfirmed) {
+    private void observeEdits(LinkedService service, boolean isConfirmed) throws IOException {
         if (!isConfirmed && !service.hasObservedEdits) {
             return;
         }
-        service.editsHere.observe(
-                service.importer.accepted(),
-                localCopies.listed(service.name),
-                runtime.steadyMillis());
+        Collection<Instance> written = service.importer.accepted();
+        List<Instance> edited = localCopies.edited(service.name, written);
+        service.editsHere.observe(written, edited, runtime.steadyMillis());
         service.hasObservedEdits = true;
         if (isConfirmed) {
-            service.editsHere.keepCopiesOf(service.importer.accepted());
+            service.editsHere.keepCopiesOf(written);
         }
         if (leads.getAsBoolean()) {
             service.editsHere.restore(copy -> localCopies.restore(service.name, copy));

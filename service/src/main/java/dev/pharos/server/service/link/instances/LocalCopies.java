@@ -7,6 +7,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.server.service.link.side.CopyRules;
 import dev.pharos.server.service.link.side.RefusedException;
 import dev.pharos.server.service.link.side.ThisSide;
@@ -14,6 +15,7 @@ import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.StageFailures;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
@@ -91,6 +93,23 @@ final class LocalCopies {
     /** Returns the link's copies of a service that this cluster lists now. */
     List<Instance> listed(ServiceName service) {
         return here.instancesOf(service).stream().filter(mark::isOn).toList();
+    }
+
+    /**
+     * Returns the written copies that this cluster lists, with the edits of operators. Blocks.
+     *
+     * <p>The listed values are not used. Another node may run the link at the same time, and its
+     * outdated copies would look like edits.
+     */
+    List<Instance> edited(ServiceName service, Collection<Instance> written)
+            throws RefusedException {
+        Set<Instance.Address> listed = CopyRules.addresses(listed(service));
+        var edits = ThisSide.await(() -> here.naming().overrides(service));
+        return written.stream()
+                .filter(one -> listed.contains(one.address()))
+                .map(one -> edits.getOrDefault(one.address(), InstanceOverride.NONE).applyTo(one))
+                .map(one -> one.withEphemeral(true))
+                .toList();
     }
 
     /** Removes what an operator has set for the address of a copy. Blocks. */
