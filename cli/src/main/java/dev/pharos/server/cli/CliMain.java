@@ -116,11 +116,6 @@ public final class CliMain implements LanguageChoice {
         System.exit(run(TerminalLanguage.current(), out, err, words));
     }
 
-    /** Runs a command line in English, and returns its exit code. */
-    public static int run(PrintWriter out, PrintWriter err, String... words) {
-        return run(Language.ENGLISH, out, err, words);
-    }
-
     /** Runs a command line, and returns its exit code. */
     public static int run(Language language, PrintWriter out, PrintWriter err, String... words) {
         if (words.length > 0 && words[0].equals("help")) {

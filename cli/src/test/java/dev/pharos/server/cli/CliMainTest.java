@@ -564,7 +564,8 @@ final class CliMainTest {
     private static ProcessResult run(String... words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int status = CliMain.run(new PrintWriter(out), new PrintWriter(err), words);
+        int status =
+                CliMain.run(Language.ENGLISH, new PrintWriter(out), new PrintWriter(err), words);
         return new ProcessResult(status, out.toString(), err.toString());
     }
 

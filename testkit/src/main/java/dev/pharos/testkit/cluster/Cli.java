@@ -2,6 +2,7 @@ package dev.pharos.testkit.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.Language;
 import dev.pharos.server.cli.CliMain;
 import dev.pharos.testkit.machine.JvmFlags;
 import java.io.IOException;
@@ -34,7 +35,7 @@ public final class Cli {
         PrintWriter out = new PrintWriter(text);
         int status =
                 CompletableFuture.supplyAsync(
-                                () -> CliMain.run(out, out, words),
+                                () -> CliMain.run(Language.ENGLISH, out, out, words),
                                 Thread.ofPlatform().daemon()::start)
                         .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .join();

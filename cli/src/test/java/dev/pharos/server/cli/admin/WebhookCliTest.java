@@ -10,6 +10,7 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Language;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.core.review.ReviewCommand;
@@ -318,7 +319,7 @@ final class WebhookCliTest {
         List<String> all = new ArrayList<>(List.of("webhook"));
         all.addAll(List.of(words));
         all.addAll(List.of("--server", "127.0.0.1:" + node.httpPort()));
-        int status = CliMain.run(out, out, all.toArray(String[]::new));
+        int status = CliMain.run(Language.ENGLISH, out, out, all.toArray(String[]::new));
         return new Result(status, text.toString().strip());
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.model.Language;
 import dev.pharos.server.api.auth.RunningNode;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
@@ -75,7 +76,8 @@ public final class CliNode implements AutoCloseable {
                         .toArray(String[]::new);
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int status = CliMain.run(new PrintWriter(out), new PrintWriter(err), words);
+        int status =
+                CliMain.run(Language.ENGLISH, new PrintWriter(out), new PrintWriter(err), words);
         return new Result(status, out.toString(), err.toString());
     }
 

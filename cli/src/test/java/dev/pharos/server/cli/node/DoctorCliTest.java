@@ -3,6 +3,7 @@ package dev.pharos.server.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Language;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
@@ -300,6 +301,8 @@ final class DoctorCliTest {
         }
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text, true);
-        return new Result(CliMain.run(out, out, words.toArray(String[]::new)), text.toString());
+        return new Result(
+                CliMain.run(Language.ENGLISH, out, out, words.toArray(String[]::new)),
+                text.toString());
     }
 }

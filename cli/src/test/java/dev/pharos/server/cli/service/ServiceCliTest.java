@@ -2,6 +2,7 @@ package dev.pharos.server.cli.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.model.Language;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.bootstrap.node.LocalNode;
@@ -194,7 +195,10 @@ final class ServiceCliTest {
         line.addAll(List.of("--server", server));
         int status =
                 CliMain.run(
-                        new PrintWriter(out), new PrintWriter(err), line.toArray(String[]::new));
+                        Language.ENGLISH,
+                        new PrintWriter(out),
+                        new PrintWriter(err),
+                        line.toArray(String[]::new));
         return new Result(status, out.toString(), err.toString());
     }
 }
