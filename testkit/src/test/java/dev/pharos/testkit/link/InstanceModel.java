@@ -154,7 +154,7 @@ final class InstanceModel implements AutoCloseable {
     }
 
     /**
-     * Returns whether no copy can take the address while the application on this side is away. Such
+     * Returns whether no copy can take the address while the application on this side is down. Such
      * a copy would undo the edits of the instance.
      */
     private boolean isAlone(Visitor side, Address address) {
