@@ -1,6 +1,7 @@
 package dev.pharos.server.runtime;
 
 import dev.pharos.server.spi.NodeRuntime;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
+import jdk.management.VirtualThreadSchedulerMXBean;
 
 /**
  * The {@link NodeRuntime} that uses the system clock and real threads.
@@ -26,6 +28,13 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     private static final Duration DELAY_MAX = Duration.ofDays(36_500);
 
     private static final long GRID_NANOS = 250_000_000;
+
+    /**
+     * How many carrier threads may run virtual threads, in addition to one for each core. A virtual
+     * thread keeps its carrier while it waits for a file. Without spare carriers, a few writes to a
+     * hanging disk would stop all tasks, including the checks that report the disk.
+     */
+    private static final int SPARE_CARRIERS = 8;
 
     private final BiConsumer<String, Throwable> broken;
     private final ScheduledThreadPoolExecutor timers;
@@ -48,6 +57,9 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
                         1, Thread.ofPlatform().daemon().name("pharos-timer").factory());
         this.timers.setRemoveOnCancelPolicy(true);
         this.timers.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+        int carriers = Runtime.getRuntime().availableProcessors() + SPARE_CARRIERS;
+        scheduler.setParallelism(Math.max(carriers, scheduler.getParallelism()));
     }
 
     @Override

@@ -4,16 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.spi.NodeRuntime;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,6 +44,35 @@ final class SystemRuntimeTest {
 
         assertThat(thread.join()).isEqualTo("pharos-one");
         assertThat(ran).isEqualTo(IntStream.range(0, 100).boxed().toList());
+    }
+
+    /** A named pipe without a reader blocks a writer in the kernel, as a hanging disk does. */
+    @Test
+    void runsTasksWhileOtherTasksWaitForAFile(@TempDir Path folder) throws Exception {
+        Path pipe = folder.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        int writers = Runtime.getRuntime().availableProcessors() + 2;
+        AtomicInteger started = new AtomicInteger();
+        CountDownLatch ended = new CountDownLatch(writers);
+        Callable<Void> writer =
+                () -> {
+                    started.incrementAndGet();
+                    Files.writeString(pipe, "x");
+                    ended.countDown();
+                    return null;
+                };
+
+        try {
+            for (int i = 0; i < writers; i++) {
+                runtime.tasks().execute(new FutureTask<>(writer));
+            }
+            await().until(() -> started.get() == writers);
+            assertThat(ended.getCount()).isEqualTo(writers);
+        } finally {
+            try (var _ = new RandomAccessFile(pipe.toFile(), "rw")) {
+                await().until(() -> ended.getCount() == 0);
+            }
+        }
     }
 
     @Test
