@@ -7,6 +7,7 @@ import dev.pharos.server.spi.cluster.PeerNetwork;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -229,6 +230,9 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        end(PeerConnector.describe(cause));
+        // Ignore writes that fail after the close, because they would replace its real reason.
+        if (!(cause instanceof ClosedChannelException)) {
+            end(PeerConnector.describe(cause));
+        }
     }
 }

@@ -316,6 +316,38 @@ final class PeerConnectionsTest {
     }
 
     @Test
+    void keepsTheReasonOfACloseThatDropsUnsentMessages() {
+        PeerConnections one = nodeWithShortSilence();
+        PeerConnections two = node("two", 2);
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        two.handle(
+                Topic.MEMBERSHIP,
+                (_, message) -> {
+                    resumed.join(); // blocks the event loop, so the node neither reads nor answers
+                    return CompletableFuture.completedFuture(message);
+                });
+        one.setTargets(List.of(at(two)));
+        awaitReached(one, "two");
+        CompletableFuture<PeerProblem> reason = new CompletableFuture<>();
+        one.addStatusListener(
+                () -> {
+                    PeerStatus status = one.status().getFirst();
+                    if (!status.reached()) {
+                        reason.complete(status.problem());
+                    }
+                });
+
+        try {
+            for (int i = 0; i < 32; i++) {
+                one.send(id("two"), Topic.MEMBERSHIP, new byte[1 << 20]);
+            }
+            assertThat(reason).succeedsWithin(TIMEOUT).asString().contains("silent");
+        } finally {
+            resumed.complete(null);
+        }
+    }
+
+    @Test
     void refusesLargeFramesBeforeAuthentication() throws Exception {
         PeerConnections one = node("one", 1);
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), one.port())) {
