@@ -176,7 +176,8 @@ public record MembershipStatus(
                         .toList();
         Phrase step =
                 here - starting.size() < needed
-                        ? new Phrase("{nodes} is starting").with("nodes", Phrase.list(starting))
+                        ? new Phrase("{nodes} must first start or respond")
+                                .with("nodes", Phrase.list(starting))
                         : ELECTION;
         return soon(
                 missing.isEmpty() && starting.isEmpty()

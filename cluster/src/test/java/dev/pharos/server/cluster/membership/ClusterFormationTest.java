@@ -218,7 +218,8 @@ final class ClusterFormationTest {
                                 .fault()
                                 .message();
 
-        assertThat(reason.apply(filled())).startsWith(SEEN + "10.0.0.2:8848 is starting; 2 of 2");
+        assertThat(reason.apply(filled()))
+                .startsWith(SEEN + "10.0.0.2:8848 must first start or respond; 2 of 2");
         assertThat(reason.apply(member(RaftRole.CANDIDATE)))
                 .startsWith(SEEN + "an election is in progress");
     }
