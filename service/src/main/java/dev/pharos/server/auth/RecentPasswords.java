@@ -1,5 +1,6 @@
 package dev.pharos.server.auth;
 
+import dev.pharos.server.files.Hmac;
 import java.security.MessageDigest;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,13 +28,13 @@ public final class RecentPasswords {
      *     user has this hash.
      */
     public void remember(String user, String hash, String password) {
-        passwords.put(user, new Remembered(hash, Secrets.hmac(key, password)));
+        passwords.put(user, new Remembered(hash, Hmac.sha256(key, password)));
     }
 
     public boolean isKnown(String user, String hash, String password) {
         Remembered known = passwords.get(user);
         return known != null
                 && known.hash().equals(hash)
-                && MessageDigest.isEqual(known.code(), Secrets.hmac(key, password));
+                && MessageDigest.isEqual(known.code(), Hmac.sha256(key, password));
     }
 }

@@ -1,12 +1,8 @@
 package dev.pharos.server.auth;
 
 import dev.pharos.server.files.Sha256;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Generates and hashes random secrets. They cannot be guessed, so they need no slow password hash.
@@ -34,22 +30,6 @@ public final class Secrets {
                 .ints(length, 0, alphabet.length())
                 .forEach(index -> text.append(alphabet.charAt(index)));
         return text.toString();
-    }
-
-    /** Returns the HMAC-SHA256 of a text. */
-    public static byte[] hmac(byte[] key, String text) {
-        return hmac(new SecretKeySpec(key, "HmacSHA256"), text);
-    }
-
-    static byte[] hmac(SecretKeySpec key, String text) {
-        try {
-            Mac mac = Mac.getInstance(key.getAlgorithm());
-            mac.init(key);
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(
-                    "this Java runtime does not support " + key.getAlgorithm(), e);
-        }
     }
 
     /** Returns the SHA-256 hash of a text in hexadecimal. */

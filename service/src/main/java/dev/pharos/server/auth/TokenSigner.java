@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.pharos.server.files.Hmac;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -68,7 +69,7 @@ public final class TokenSigner {
 
     public String sign(Claims claims) {
         String signed = header + '.' + encode(json(claims));
-        return signed + '.' + encode(Secrets.hmac(key, signed));
+        return signed + '.' + encode(Hmac.of(key, signed.getBytes(UTF_8)));
     }
 
     /**
@@ -83,7 +84,8 @@ public final class TokenSigner {
         try {
             byte[] signature = Base64.getUrlDecoder().decode(parts[2]);
             boolean isValid =
-                    MessageDigest.isEqual(signature, Secrets.hmac(key, parts[0] + '.' + parts[1]));
+                    MessageDigest.isEqual(
+                            signature, Hmac.of(key, (parts[0] + '.' + parts[1]).getBytes(UTF_8)));
             return isValid ? claims(Base64.getUrlDecoder().decode(parts[1])) : Optional.empty();
         } catch (IllegalArgumentException | IOException _) {
             // the token is not valid Base64 or JSON

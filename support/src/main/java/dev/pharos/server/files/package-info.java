@@ -1,4 +1,4 @@
-/** Operations on files and folders that the JDK does not provide. */
+/** Operations on files and folders that the JDK does not provide, and hash functions. */
 @NullMarked
 package dev.pharos.server.files;
 

@@ -3,13 +3,11 @@ package dev.pharos.server.cluster.transport;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.cluster.codec.ByteWriter;
-import java.security.GeneralSecurityException;
+import dev.pharos.server.files.Hmac;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The secret that the nodes of a cluster share. Each side of a connection proves that it knows the
@@ -18,7 +16,6 @@ import javax.crypto.spec.SecretKeySpec;
  * send a received signature back.
  */
 final class ClusterSecret {
-    private static final String ALGORITHM = "HmacSHA256";
     private static final int NONCE_BYTES = 16;
 
     private final SecureRandom random = new SecureRandom();
@@ -64,13 +61,7 @@ final class ClusterSecret {
         Handshake.FORMAT.write(signed, transcript.dialler());
         signed.text(transcript.answering());
         Handshake.FORMAT.write(signed, transcript.answerer());
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(now.get().getBytes(UTF_8), ALGORITHM));
-            return HexFormat.of().formatHex(mac.doFinal(signed.toBytes()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime does not support " + ALGORITHM, e);
-        }
+        return HexFormat.of().formatHex(Hmac.sha256(now.get().getBytes(UTF_8), signed.toBytes()));
     }
 
     /**

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pharos.core.webhook.Webhook;
 import dev.pharos.core.webhook.WebhookEvent;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.files.Hmac;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -16,8 +16,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * An HTTP request that carries events in a webhook's format.
@@ -34,8 +32,6 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
      * characters. DingTalk and Feishu accept about 20 KB.
      */
     private static final int CHAT_BYTES_MAX = 4_000;
-
-    private static final String HMAC = "HmacSHA256";
 
     static WebhookMessage of(
             Webhook webhook, List<WebhookEvent> events, ConsoleLinks links, long nowMillis) {
@@ -143,13 +139,7 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
     }
 
     private static byte[] hmac(String key, String text) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(key.getBytes(UTF_8), HMAC));
-            return mac.doFinal(text.getBytes(UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JDK cannot compute " + HMAC, e);
-        }
+        return Hmac.sha256(key.getBytes(UTF_8), text);
     }
 
     /**

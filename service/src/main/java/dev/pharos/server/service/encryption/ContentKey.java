@@ -3,7 +3,7 @@ package dev.pharos.server.service.encryption;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.server.auth.Secrets;
+import dev.pharos.server.files.Hmac;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -36,9 +36,9 @@ final class ContentKey {
     private final byte[] forNonces;
 
     ContentKey(byte[] secret) {
-        this.id = HexFormat.of().formatHex(Secrets.hmac(secret, "id"), 0, ID_BYTES);
-        this.forTexts = new SecretKeySpec(Secrets.hmac(secret, "text"), "AES");
-        this.forNonces = Secrets.hmac(secret, "nonce");
+        this.id = HexFormat.of().formatHex(Hmac.sha256(secret, "id"), 0, ID_BYTES);
+        this.forTexts = new SecretKeySpec(Hmac.sha256(secret, "text"), "AES");
+        this.forNonces = Hmac.sha256(secret, "nonce");
     }
 
     /**
@@ -55,7 +55,7 @@ final class ContentKey {
     }
 
     String encrypt(ConfigKey name, String text) {
-        byte[] nonce = Arrays.copyOf(Secrets.hmac(forNonces, name + "\0" + text), NONCE_BYTES);
+        byte[] nonce = Arrays.copyOf(Hmac.sha256(forNonces, name + "\0" + text), NONCE_BYTES);
         try {
             byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, nonce).doFinal(text.getBytes(UTF_8));
             byte[] whole =
