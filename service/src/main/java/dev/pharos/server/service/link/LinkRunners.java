@@ -45,10 +45,10 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     private static final Duration STEP = Duration.ofMillis(250);
 
     /**
-     * A node runs the links after this many steps without a leader, which take three seconds. Steps
-     * are counted instead of time, so that a pause of this node does not count.
+     * After more than this many timer ticks without a leader (about three seconds), the first
+     * reachable node runs the links. Counting ticks ignores the time in which this node was paused.
      */
-    private static final int LEADERLESS_STEPS = 12;
+    private static final int LEADERLESS_TICKS = 12;
 
     private static final long ADOPTION_MILLIS = 3_000;
     private static final int LASTING_CHECKS = 3;
@@ -60,7 +60,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     private final Set<String> recording = ConcurrentHashMap.newKeySet();
     private final RepeatingTimer timer = new RepeatingTimer();
     private @Nullable FindingWatch watch;
-    private long leaderlessSteps;
+    private long leaderlessTicks;
     private long followingSinceMillis;
     private volatile boolean leads;
 
@@ -92,7 +92,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
             if (!view.isLeading()) {
                 runtime.tasks().execute(() -> warmUp(links.getFirst()));
             }
-            timer.startNow(runtime, STEP, this::step);
+            timer.startNow(runtime, STEP, () -> step(1));
 
             watch = FindingWatch.start(runtime, findings, LASTING_CHECKS, this::currentFindings);
         }
@@ -130,20 +130,21 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
         return view.now().ownNode().address().toString();
     }
 
-    private synchronized void step() {
+    /** Starts, updates and stops runners. {@code ticks} is 1 for the timer, and 0 for requests. */
+    private synchronized void step(int ticks) {
         if (timer.isClosed() || (here.log().entries().isEmpty() && runners.isEmpty())) {
             return;
         }
         ClusterView.Cluster cluster = view.now();
         leads = cluster.isLeading();
-        leaderlessSteps = leads || cluster.leader().isPresent() ? 0 : leaderlessSteps + 1;
+        leaderlessTicks = leads || cluster.leader().isPresent() ? 0 : leaderlessTicks + ticks;
         if (leads || cluster.leader().isEmpty()) {
             followingSinceMillis = here.runtime().steadyMillis();
         }
         runners.values().removeIf(runner -> updateOrClose(runner, cluster));
 
         boolean standsIn =
-                leaderlessSteps > LEADERLESS_STEPS
+                leaderlessTicks > LEADERLESS_TICKS
                         && firstReachable(cluster).equals(cluster.self());
         // While this node replays its log, its links and instances may be outdated.
         if ((leads || standsIn) && !here.log().machine().isStale()) {
@@ -251,7 +252,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     }
 
     private LinkRunner requireRunner(String link) {
-        step(); // applies a change of the link that the caller has just made
+        step(0); // applies a change of the link that the caller has just made
         LinkRunner runner = runners.get(link);
         if (runner == null) {
             throw FaultException.unavailable(
