@@ -238,6 +238,19 @@ final class SkillEndpointsTest {
     }
 
     @Test
+    void removesAlsoTheUnlistedFilesOfADraft() throws Exception {
+        publish(Map.of("SKILL.md", MAIN));
+        assertThat(upload("", Map.of("SKILL.md", MAIN + "more"))).startsWith("200 ");
+        node.publish(GROUP, "kept.md", "x");
+        node.publish("skill_enc.706466__enc.302e302e32", "imported.md", "x");
+
+        assertThat(change("DELETE", "/draft", "")).startsWith("200 ");
+        assertThat(node.answer("GET", "/v3/admin/cs/config/list", ""))
+                .contains("kept.md")
+                .doesNotContain("imported.md");
+    }
+
+    @Test
     void hashesTheGroupsOfALongName() throws Exception {
         String name = "n__" + "x".repeat(61);
         upload("", Map.of("SKILL.md", MAIN.replace("pdf", name)));

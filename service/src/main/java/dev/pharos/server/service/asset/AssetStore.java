@@ -193,16 +193,20 @@ record AssetStore(VersionStore store, AssetFormat format) {
     }
 
     /**
-     * Returns the files to remove. If the whole asset is removed, the result includes the files
-     * that no version lists. An import can leave such files.
+     * Returns the files to remove. The result includes the unlisted files of a removed version or
+     * asset. An import can leave such files.
      */
     private static Set<ConfigKey> obsoleteFiles(Loaded before, Asset after) {
         AssetName name = before.name();
         Set<ConfigKey> obsolete = new TreeSet<>(keys(name, before.asset()).toList());
-        if (after.versions().isEmpty()) {
-            before.owned().forEach(config -> obsolete.add(config.key()));
-            obsolete.removeAll(List.of(name.state(), name.published()));
-        }
+        // Each version has its own group.
+        Set<String> removedGroups = new TreeSet<>(obsolete.stream().map(ConfigKey::group).toList());
+        keys(name, after).map(ConfigKey::group).forEach(removedGroups::remove);
+        before.owned().stream()
+                .map(Configuration::key)
+                .filter(key -> after.versions().isEmpty() || removedGroups.contains(key.group()))
+                .forEach(obsolete::add);
+        obsolete.removeAll(List.of(name.state(), name.published()));
         keys(name, after).forEach(obsolete::remove);
         return obsolete;
     }
