@@ -29,7 +29,11 @@ const publishServer = (method: string, version: string, tool: string) =>
       versionDetail: { version },
       remoteServerConfig: { exportPath: '/sse' },
     }),
-    toolSpecification: JSON.stringify({ tools: [{ name: tool, description: { odd: 1 } }] }),
+    toolSpecification: JSON.stringify({
+      tools: [
+        { name: tool, description: { odd: 1 }, inputSchema: { properties: { city: { type: 'string' } } } },
+      ],
+    }),
     endpointSpecification: '{"type":"DIRECT","data":{"address":"127.0.0.1","port":"7001"}}',
   });
 
@@ -57,6 +61,7 @@ test('lists MCP servers with the tools and endpoints of each version', async () 
   await publishServer('PUT', '2.0', 'tides');
   await page.getByText('weather(eu)').click();
   await page.getByText('tides').waitFor();
+  await page.getByText('Parameters: city: string').waitFor();
   await page.getByText('http://127.0.0.1:7001/sse').waitFor();
   await page.locator('.offer').getByText('1.0', { exact: true }).click();
   await page.getByText('forecast', { exact: true }).waitFor();

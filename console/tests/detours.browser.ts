@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LASTING } from './browser';
+import { LASTING, settle } from './browser';
 import {
   answer,
   append,
@@ -37,6 +37,20 @@ test('Esc asks before it discards typed text, and an invalid name is marked at i
   await page.keyboard.press('Escape');
   await answer(page, 'Keep editing');
   expect(await name.inputValue()).toBe('订单服务');
+});
+
+test.each([
+  ['links', 'New link', 'Name', '旧集群', 'Use at most 32 ASCII letters'],
+  ['webhooks', 'New webhook', 'Name', 'on call', 'Use at most 64 letters'],
+  ['webhooks', 'New webhook', 'URL', '127.0.0.1/hook', 'Begin with http://'],
+  ['access', 'New user', 'User', 'kim\tlee', 'no control characters'],
+])('%s, %s: an invalid %s is marked while it is typed', async (path, opener, label, text, rule) => {
+  const page = await open(path);
+  await page.getByRole('button', { name: opener }).click();
+  const field = page.getByLabel(label, { exact: true });
+  const item = dialog(page).locator('.ant-form-item', { has: field });
+  await item.locator(field).fill(text);
+  await item.getByText(rule).waitFor();
 });
 
 test('a taken data ID is marked before publishing, and a full-width colon is named', async () => {
@@ -108,6 +122,19 @@ test('a gray release and a rollback are one click from the list', async () => {
   await expect.poll(() => read(config), WAIT).toMatchObject({ content: 'a: 1\n' });
 });
 
+test('a narrow window shows the publish button below a gray release, and the ID of a namespace', async () => {
+  const window = { width: 420, height: 800 };
+  const page = await open(pathOf(config));
+  await page.setViewportSize(window);
+  await settle(page);
+  const bottom = await button(page, 'Publish …').evaluate((one) => one.getBoundingClientRect().bottom);
+  expect(bottom).toBeLessThanOrEqual(window.height);
+
+  await data('POST', 'v3/console/core/namespace', { customNamespaceId: 'id-7', namespaceName: 'Seven' });
+  await page.goto(`${url}#/namespaces`);
+  await page.getByRole('row', { name: /Seven/ }).getByText('id-7').waitFor();
+});
+
 test('a long name is shown whole, and switching an instance off moves no switch', async () => {
   const serviceName = `providers:com.example.${'shop.'.repeat(20)}OrderService`;
   const instance = { namespaceId, serviceName, ip: '127.0.0.1', ephemeral: 'true' };
@@ -124,6 +151,9 @@ test('a long name is shown whole, and switching an instance off moves no switch'
   await row.getByRole('switch').click();
   await page.getByText('Spring Cloud LoadBalancer caches').waitFor();
   expect((await row.boundingBox())?.y).toBe(before?.y);
+
+  await page.getByRole('tab', { name: 'Events' }).click();
+  await page.getByText('Web browser').waitFor();
 });
 
 test('the login page switches the language', async () => {

@@ -101,7 +101,9 @@ test('an administrator previews and adds a link, and resolves its conflicts', as
   expect(await findBarriers(page, 'main')).toEqual([]);
   expect(await data('GET', 'v3/console/ops/link', {})).toMatchObject([{ graceSeconds: 600 }]);
 
-  await page.getByRole('row', { name: /a\.txt/ }).getByRole('button').click();
+  const conflict = page.getByRole('row', { name: /a\.txt/ });
+  await conflict.getByText('click "Overwrite"').waitFor();
+  await conflict.getByRole('button').click();
   await dialog(page).getByText('replaces the version of this cluster').waitFor();
   await answer(page, 'Overwrite');
   await page.getByText('2 problems').waitFor();

@@ -62,6 +62,26 @@ test('the overview shows reviews, changes, lost instances and trends', async () 
   await page.locator('.ant-alert', { hasText: 'no usable instance' }).getByText('stock').waitFor();
 });
 
+test('the overview names its scopes, and three graphs fill their rows', async () => {
+  const token = await createUser('oleg', `${namespaceId}:*:*`, 'r');
+  const page = await open(`overview?namespaceId=${namespaceId}`, { token });
+  await page.getByText('Recent changes in all namespaces').waitFor();
+  await page.getByText('The graphs begin at').waitFor();
+
+  const graphs = page.locator('.trend-charts');
+  const third = await graphs.locator('.trend').nth(2).boundingBox();
+  expect(third?.width).toBeCloseTo((await graphs.boundingBox())?.width ?? 0);
+});
+
+test('a waiting review is no problem of the cluster', async () => {
+  const page = await open(`overview?namespaceId=${namespaceId}`);
+  await page.getByText('for your review').waitFor();
+  await page.goto(`${url}#/cluster`);
+  await page.getByRole('heading', { name: 'Cluster', level: 1 }).waitFor();
+  await settle(page);
+  expect(await page.getByText('for your review').count()).toBe(0);
+});
+
 test('changes and trends leave out what the user may not read', async () => {
   const login = { Authorization: `Bearer ${await createUser('otto', 'elsewhere:*:*', 'r')}` };
   expect(await data('GET', 'v3/console/ops/overview/changes', {}, login)).toEqual({

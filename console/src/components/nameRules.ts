@@ -9,11 +9,24 @@ const RULES = {
   namespace: [/^[\w-]*$/, 'Use only A to Z, a to z, digits and the characters - _'],
   token: [
     /^([A-Za-z\d][\w.-]{0,63})?$/,
-    'Use at most 64 of A to Z, a to z, digits and the characters - _ . Begin with a letter or a digit.',
+    'Use at most 64 ASCII letters, digits, dots, hyphens and underscores. Begin with a letter or a digit.',
   ],
   prompt: [
     /^(?!.*\.\.)([\p{L}\p{Nd}][\p{L}\p{Nd}_.-]{0,63})?$/u,
     'Use at most 64 letters, digits, - _ and single dots. Begin with a letter or a digit.',
+  ],
+  account: [/^\P{Cc}{0,128}$/u, 'Use at most 128 characters, and no control characters.'],
+  link: [
+    /^([A-Za-z\d][\w.-]{0,31})?$/,
+    'Use at most 32 ASCII letters, digits, dots, hyphens and underscores. Begin with a letter or a digit.',
+  ],
+  webhook: [
+    /^([\p{L}\p{N}][\p{L}\p{N}._-]{0,63})?$/u,
+    'Use at most 64 letters, digits, dots, hyphens and underscores. Begin with a letter or a digit.',
+  ],
+  webhookUrl: [
+    /^(https?:\/\/[^\s/?#@]+([/?][^\s#]*)?)?$/i,
+    'Begin with http:// or https:// and a host. Use no spaces, no user name and no #.',
   ],
   version: [/^((\d{1,9}\.\d{1,9}\.|v)\d{1,9})?$/, 'Use a version such as 1.2.3 or v2.'],
 } satisfies Record<string, [RegExp, Text]>;

@@ -228,7 +228,7 @@ function NamespaceDialog({ namespace, onClose }: DialogProps) {
       }
       onClose={onClose}
     >
-      <Form.Item name="namespaceName" label={t('Name')} rules={[{ required: true }]}>
+      <Form.Item name="namespaceName" label={t('Name')} rules={[{ required: true, whitespace: true }, { max: 256 }]}>
         <Input autoFocus />
       </Form.Item>
       {!namespace && (
@@ -241,7 +241,7 @@ function NamespaceDialog({ namespace, onClose }: DialogProps) {
           <Input />
         </Form.Item>
       )}
-      <Form.Item name="namespaceDesc" label={t('Description')}>
+      <Form.Item name="namespaceDesc" label={t('Description')} rules={[{ max: 256 }]}>
         <Input />
       </Form.Item>
     </FormDialog>

@@ -15,6 +15,7 @@ import { useScope } from '../../app/session';
 import { explain, Failure } from '../../components/Failure';
 import { FormDialog } from '../../components/FormDialog';
 import { NamespaceSelect } from '../../components/NamespaceSelect';
+import { nameRule } from '../../components/nameRules';
 import { plain } from '../../components/text';
 import { useTranslation, type Text } from '../../i18n';
 import { ACTIONS, describe, KINDS } from './permissions';
@@ -162,7 +163,7 @@ function RoleFields() {
       <Form.Item
         name="role"
         label={t('Role')}
-        rules={[{ required: true, whitespace: true }]}
+        rules={[{ required: true, whitespace: true }, nameRule('account', t)]}
         extra={t('A new name makes a new role.')}
       >
         <AutoComplete

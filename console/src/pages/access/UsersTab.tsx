@@ -13,6 +13,7 @@ import { DataTable } from '../../components/DataTable';
 import { FormDialog } from '../../components/FormDialog';
 import { Name } from '../../components/Name';
 import { SearchField } from '../../components/SearchField';
+import { nameRule } from '../../components/nameRules';
 import { plain } from '../../components/text';
 import { useConfirm } from '../../components/useConfirm';
 import { useTranslation } from '../../i18n';
@@ -123,12 +124,16 @@ function UserDialog({ user, onClose }: { user: User | null; onClose: () => void 
       button={user ? 'Save' : 'Create'}
       done={user ? 'Saved' : 'Created'}
       change={({ username, password }) =>
-        user ? changePassword(user.username, password) : createUser(username, password)
+        user ? changePassword(user.username, password) : createUser(username.trim(), password)
       }
       onClose={onClose}
     >
       {!user && (
-        <Form.Item name="username" label={t('User')} rules={[{ required: true }]}>
+        <Form.Item
+          name="username"
+          label={t('User')}
+          rules={[{ required: true, whitespace: true }, nameRule('account', t)]}
+        >
           <Input autoFocus autoComplete="off" />
         </Form.Item>
       )}

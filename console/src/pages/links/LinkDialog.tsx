@@ -74,7 +74,13 @@ export function LinkDialog({ old, onClose }: { old: LinkOptions | null; onClose:
     >
       {/* The form stays mounted during the preview, so that it keeps what was typed. */}
       <div hidden={previewed !== null}>
-        <Form<Values> name={name} layout="vertical" initialValues={valuesOf(old)} onFinish={submit}>
+        <Form<Values>
+          name={name}
+          layout="vertical"
+          initialValues={valuesOf(old)}
+          scrollToFirstError={{ block: 'center', focus: true }}
+          onFinish={submit}
+        >
           <LinkFields old={old} />
         </Form>
       </div>

@@ -2,6 +2,7 @@ import { Alert, Checkbox, Col, Collapse, Form, Input, InputNumber, Row, Select }
 import type { Direction, LinkOptions } from '../../api/links';
 import { useScope } from '../../app/session';
 import { labelOf } from '../../app/useAddressScope';
+import { nameRule } from '../../components/nameRules';
 import { SEPARATORS } from '../../components/text';
 import { useTranslation, type Text } from '../../i18n';
 import { DIRECTIONS } from './labels';
@@ -38,7 +39,7 @@ export function LinkFields({ old }: Props) {
             <Form.Item
               name="name"
               label={t('Name')}
-              rules={[{ required: true, whitespace: true }]}
+              rules={[{ required: true, whitespace: true }, nameRule('link', t)]}
               extra={t('Copies show this name as their origin.')}
             >
               <Input autoFocus autoComplete="off" placeholder="old" maxLength={32} />
@@ -176,6 +177,8 @@ function RareFields({ old }: Props) {
           <Form.Item
             name="site"
             label={t('Name of this cluster')}
+            // Only a warning, because an error in the folded part would block the form unseen.
+            rules={[{ ...nameRule('link', t), warningOnly: true }]}
             extra={t('Copies on the other side show this name as their origin.')}
           >
             <Input autoComplete="off" placeholder="pharos" maxLength={32} />

@@ -5,6 +5,24 @@ import { useConfirm } from '../../components/useConfirm';
 import { useTranslation, type Text } from '../../i18n';
 import { NameList } from './NameList';
 
+/** Replaces the server's reasons that name a command or a flag, by the code of the problem. */
+const REASONS: Record<string, Text> = {
+  'changed-here':
+    'This cluster has its own version. The link keeps that version until you make both sides equal, or click "Overwrite".',
+  'changed-there':
+    'The other side has its own version. The link keeps that version until you make both sides equal, or click "Overwrite".',
+  'removed-here':
+    'It was removed in this cluster. Remove it on the other side too, or click "Overwrite" to copy it again.',
+  'removed-there':
+    'It was removed on the other side. Remove it in this cluster too, or click "Overwrite" to copy it again.',
+  'many-removed':
+    'Many configurations have disappeared from the source at once. If that was intended, click "Overwrite". The link then deletes this copy.',
+  protected:
+    'The namespace is protected in this cluster. In "More options" of the link, set "User in this cluster". That user needs an exempt role, and the right to write to all namespaces of the link.',
+  secret:
+    'This cluster stores it encrypted, but the other side may store it unencrypted. You can allow the copy in "More options" of the link.',
+};
+
 /** What overwriting does, by the code of the problem. */
 const EFFECTS: Record<string, Text> = {
   'changed-here': 'The version of the other side replaces the version of this cluster.',
@@ -38,7 +56,10 @@ interface Props {
 export function ProblemList({ list: { problems, problemCount }, link }: Props) {
   const { t } = useTranslation();
   const confirm = useConfirm('server');
-  const reasonOf = (one: Problem) => plain(t.field(one, 'reason'));
+  const reasonOf = (one: Problem) => {
+    const own = REASONS[one.code];
+    return own ? t(own) : plain(t.field(one, 'reason'));
+  };
   const headingOf = (one: Problem) =>
     t(NOTES[one.code] ?? 'Not copied, because {reason}:', { reason: reasonOf(one) });
   const urgent = problems.filter((one) => one.needsAction);

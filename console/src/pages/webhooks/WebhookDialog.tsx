@@ -10,6 +10,7 @@ import {
 import { useScope } from '../../app/session';
 import { labelOf } from '../../app/useAddressScope';
 import { FormDialog } from '../../components/FormDialog';
+import { nameRule } from '../../components/nameRules';
 import { plain } from '../../components/text';
 import { catalogueOf, useTranslation } from '../../i18n';
 import { EVENTS, FORMATS } from './labels';
@@ -61,7 +62,11 @@ export function WebhookDialog({ old, onClose }: { old: Webhook | null; onClose: 
       <Row gutter={16}>
         {!old && (
           <Col flex="2 1 200px">
-            <Form.Item name="name" label={t('Name')} rules={[{ required: true, whitespace: true }]}>
+            <Form.Item
+              name="name"
+              label={t('Name')}
+              rules={[{ required: true, whitespace: true }, nameRule('webhook', t)]}
+            >
               <Input autoFocus autoComplete="off" />
             </Form.Item>
           </Col>
@@ -87,7 +92,7 @@ export function WebhookDialog({ old, onClose }: { old: Webhook | null; onClose: 
       <Form.Item
         name="url"
         label="URL"
-        rules={old ? [] : [{ required: true, whitespace: true }]}
+        rules={[...(old ? [] : [{ required: true, whitespace: true }]), nameRule('webhookUrl', t)]}
         extra={
           old
             ? t('Leave it empty to keep the URL at {origin}.', { origin: plain(old.origin) })
