@@ -255,7 +255,7 @@ Try this in a second terminal, and watch the console's pages Services and Cluste
   {first}/bin/pharos config get hello --group demo    # nothing is lost
 
 The instance hello sends no heartbeats, so it expires soon. The eight clients of a small shop call each other.
-When you kill their node, they reconnect and stay on the page Clients. A change request waits for your review.
+When you kill their node, they reconnect to another node. A change request waits for your review.
 Ctrl-C ends the demo, and deletes that folder.
 TEXT
 }

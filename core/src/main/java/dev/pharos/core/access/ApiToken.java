@@ -38,7 +38,9 @@ public record ApiToken(
         return expiresMillis != 0 && nowMillis >= expiresMillis;
     }
 
-    /** Returns the time of the expiry in whole seconds. Call this only for a token that expires. */
+    /**
+     * Returns the expiry time, rounded down to a second. Call this only for a token that expires.
+     */
     public Instant expiry() {
         return Instant.ofEpochSecond(expiresMillis / 1000);
     }

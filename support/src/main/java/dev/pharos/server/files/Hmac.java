@@ -18,7 +18,7 @@ public final class Hmac {
         return of(new SecretKeySpec(key, "HmacSHA256"), message);
     }
 
-    /** Returns the code of a message, computed with the algorithm that the key names. */
+    /** Returns the HMAC of a message, using the key's algorithm. */
     public static byte[] of(SecretKeySpec key, byte[] message) {
         try {
             Mac mac = Mac.getInstance(key.getAlgorithm());

@@ -30,8 +30,8 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     private static final long GRID_NANOS = 250_000_000;
 
     /**
-     * How many carrier threads may run virtual threads, in addition to one for each core. A virtual
-     * thread keeps its carrier while it waits for a file. Without spare carriers, a few writes to a
+     * The JVM's scheduler gets one carrier thread for each core, plus this many. A virtual thread
+     * keeps its carrier while it waits for a file. Without spare carriers, a few writes to a
      * hanging disk would stop all tasks, including the checks that report the disk.
      */
     private static final int SPARE_CARRIERS = 8;

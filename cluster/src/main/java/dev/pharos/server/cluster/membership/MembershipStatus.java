@@ -176,7 +176,7 @@ public record MembershipStatus(
                         .toList();
         Phrase step =
                 here - starting.size() < needed
-                        ? new Phrase("{nodes} must first start or respond")
+                        ? new Phrase("this node is waiting for {nodes} to start or respond")
                                 .with("nodes", Phrase.list(starting))
                         : ELECTION;
         return soon(

@@ -230,7 +230,8 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        // Ignore writes that fail after the close, because they would replace its real reason.
+        // Unsent messages fail when the connection closes. That failure must not replace the
+        // reason for the close.
         if (!(cause instanceof ClosedChannelException)) {
             end(PeerConnector.describe(cause));
         }

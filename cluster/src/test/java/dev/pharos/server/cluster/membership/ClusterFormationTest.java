@@ -219,7 +219,8 @@ final class ClusterFormationTest {
                                 .message();
 
         assertThat(reason.apply(filled()))
-                .startsWith(SEEN + "10.0.0.2:8848 must first start or respond; 2 of 2");
+                .startsWith(SEEN + "this node is waiting for 10.0.0.2:8848 to start or respond")
+                .contains("2 of 2");
         assertThat(reason.apply(member(RaftRole.CANDIDATE)))
                 .startsWith(SEEN + "an election is in progress");
     }

@@ -161,7 +161,7 @@ final class HistoryCrashTest {
             try {
                 if (!Files.exists(copy)) {
                     // The node keeps writing. A single pass could miss a record and include a later
-                    // record, which no crash can cause.
+                    // record. A crash cannot leave such a gap.
                     do {
                         Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
                     } while (Files.mismatch(file, copy) >= 0);

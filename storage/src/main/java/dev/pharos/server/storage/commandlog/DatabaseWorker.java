@@ -377,8 +377,8 @@ final class DatabaseWorker {
             session.rollback();
         }
         applier.open(session, columns);
-        // Loading the tables can take seconds. Apply the changes from that time first, so that this
-        // node does not answer "not found" for them.
+        // Apply the changes that were made while the tables were loading, so that this node does
+        // not answer "not found" for a new configuration.
         applier.follow(session);
         if (connector.hasOthers()) {
             ChangeLog.probe(session);

@@ -209,7 +209,7 @@ final class CopyEdits {
     }
 
     /**
-     * Compares the copies that the link has written with the copies that the side lists.
+     * Compares the copies that the link has written with the same copies after any edits.
      *
      * @param freshMillis the start time of the last full read of the list. A push does not count.
      */

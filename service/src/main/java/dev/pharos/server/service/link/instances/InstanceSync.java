@@ -125,7 +125,7 @@ public final class InstanceSync {
             return;
         }
         Collection<Instance> written = service.importer.accepted();
-        List<Instance> edited = localCopies.edited(service.name, written);
+        List<Instance> edited = localCopies.withOverrides(service.name, written);
         service.editsHere.observe(written, edited, runtime.steadyMillis());
         service.hasObservedEdits = true;
         if (isConfirmed) {

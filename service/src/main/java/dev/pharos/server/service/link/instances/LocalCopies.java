@@ -96,12 +96,13 @@ final class LocalCopies {
     }
 
     /**
-     * Returns the written copies that this cluster lists, with the edits of operators. Blocks.
+     * Returns this node's copies with the overrides of operators applied. Skips unlisted copies.
+     * Blocks.
      *
-     * <p>The listed values are not used. Another node may run the link at the same time, and its
-     * outdated copies would look like edits.
+     * <p>Ignores the values in the instance list. Another node may run the link at the same time,
+     * and its outdated copies would look like edits.
      */
-    List<Instance> edited(ServiceName service, Collection<Instance> written)
+    List<Instance> withOverrides(ServiceName service, Collection<Instance> written)
             throws RefusedException {
         Set<Instance.Address> listed = CopyRules.addresses(listed(service));
         var edits = ThisSide.await(() -> here.naming().overrides(service));

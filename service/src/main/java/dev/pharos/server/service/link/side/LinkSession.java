@@ -89,28 +89,22 @@ public final class LinkSession {
             BiConsumer<ServiceName, OtherSide.Pushed> onPush)
             throws IOException {
         AtomicReference<@Nullable Phrase> failure = new AtomicReference<>();
-        OtherSide other =
-                here.connector()
-                        .open(
-                                link,
-                                address,
-                                new OtherSide.Listener() {
-                                    @Override
-                                    public void pushed(ServiceName service, OtherSide.Pushed list) {
-                                        if (failure.get() == null) {
-                                            onPush.accept(service, list);
-                                        }
-                                    }
+        OtherSide.Listener listener =
+                new OtherSide.Listener() {
+                    @Override
+                    public void pushed(ServiceName service, OtherSide.Pushed list) {
+                        if (failure.get() == null) {
+                            onPush.accept(service, list);
+                        }
+                    }
 
-                                    @Override
-                                    public void failed(Phrase reason) {
-                                        failure.compareAndSet(
-                                                null,
-                                                AT_ADDRESS
-                                                        .with("address", address)
-                                                        .with("reason", reason));
-                                    }
-                                });
+                    @Override
+                    public void failed(Phrase reason) {
+                        failure.compareAndSet(
+                                null, AT_ADDRESS.with("address", address).with("reason", reason));
+                    }
+                };
+        OtherSide other = here.connector().open(link, address, listener);
         if (other.pharosId().equals(Optional.of(here.id().get()))) {
             other.close();
             throw new RefusedException(
