@@ -10,19 +10,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Checks the law of {@link Parser} with Jazzer, which keeps the inputs that reach new code. Each
  * parser gets a process, and a new folder in {@code target/jazzer} with the log and a failing
  * input. {@code -Dparser=} selects by name, {@code -Dseed=} and {@code -Dcases=} change the search.
+ *
+ * <p>The processes run one at a time, so that they leave CPU time for the other tests.
  */
 @Tag("all")
-@Execution(ExecutionMode.CONCURRENT)
+@Order(1)
 final class JazzerTest {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int CASES = Integer.getInteger("cases", 30_000);
@@ -35,10 +36,11 @@ final class JazzerTest {
 
     @TestFactory
     Stream<DynamicTest> findsNoInputThatBreaksTheLaw(@TempDir Path folder) throws IOException {
-        return DynamicTest.stream(Parsers.selected(folder), Parser::name, JazzerTest::fuzz);
+        return DynamicTest.stream(Parsers.selected(folder), Parsers.Entry::name, JazzerTest::fuzz);
     }
 
-    private static void fuzz(Parser parser) throws IOException, InterruptedException {
+    private static void fuzz(Parsers.Entry entry) throws IOException, InterruptedException {
+        Parser parser = entry.parser();
         Path all = Files.createDirectories(Path.of("target", "jazzer").toAbsolutePath());
         Path folder = Files.createTempDirectory(all, parser + "-");
         Path corpus = Files.createDirectory(folder.resolve("corpus"));
@@ -47,7 +49,7 @@ final class JazzerTest {
         }
         Path log = folder.resolve("jazzer.log");
         Process jazzer =
-                new ProcessBuilder(command(parser, corpus))
+                new ProcessBuilder(command(entry, corpus))
                         .directory(folder.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(log.toFile())
@@ -65,7 +67,7 @@ final class JazzerTest {
         }
     }
 
-    private static List<String> command(Parser parser, Path corpus) {
+    private static List<String> command(Parsers.Entry entry, Path corpus) {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx768m",
@@ -74,7 +76,8 @@ final class JazzerTest {
                 "-XX:+EnableDynamicAgentLoading",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
-                "-Dparser=" + parser,
+                "-Dgroup=" + entry.group(),
+                "-Dparser=" + entry.name(),
                 "-cp",
                 System.getProperty("java.class.path"),
                 "com.code_intelligence.jazzer.Jazzer",

@@ -33,7 +33,10 @@ final class ParserLaws {
 
     @TestFactory
     Stream<DynamicTest> givesAValueOrARefusal(@TempDir Path folder) throws IOException {
-        return DynamicTest.stream(Parsers.selected(folder), Parser::name, ParserLaws::check);
+        return DynamicTest.stream(
+                Parsers.selected(folder).map(Parsers.Entry::parser),
+                Parser::name,
+                ParserLaws::check);
     }
 
     private static void check(Parser parser) {
@@ -56,7 +59,10 @@ final class ParserLaws {
     @TestFactory
     @Tag("all")
     Stream<DynamicTest> takesALongRunAtEveryPlace(@TempDir Path folder) throws IOException {
-        return DynamicTest.stream(Parsers.selected(folder), Parser::name, ParserLaws::stretch);
+        return DynamicTest.stream(
+                Parsers.selected(folder).map(Parsers.Entry::parser),
+                Parser::name,
+                ParserLaws::stretch);
     }
 
     private static void stretch(Parser parser) {

@@ -21,6 +21,7 @@ import dev.pharos.server.spi.cluster.SeedNodes;
 import dev.pharos.server.text.SyntaxCheck;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -29,41 +30,57 @@ import java.util.stream.Stream;
  * its package has its entry in a class of that package.
  */
 final class Parsers {
+    private static final List<Group> GROUPS =
+            List.of(
+                    _ -> HttpParsers.all(),
+                    _ -> ListenParsers.all(),
+                    _ -> JsonParsers.all(),
+                    _ -> ArchiveParsers.all(),
+                    _ -> GrpcParsers.all(),
+                    _ -> CodecParsers.all(),
+                    StorageParsers::all,
+                    _ -> RaftParsers.all(),
+                    ReplicationParsers::all,
+                    _ -> TransportParsers.all(),
+                    ClusterParsers::all,
+                    _ -> DnsParsers.all(),
+                    _ -> WebhookParsers.all(),
+                    _ -> contents(),
+                    Parsers::settings);
+
     private Parsers() {}
 
-    /** Returns all parsers; those of files write into the folder. */
-    private static List<Parser> all(Path folder) throws IOException {
-        return Stream.of(
-                        HttpParsers.all(),
-                        ListenParsers.all(),
-                        JsonParsers.all(),
-                        ArchiveParsers.all(),
-                        GrpcParsers.all(),
-                        CodecParsers.all(),
-                        StorageParsers.all(folder),
-                        RaftParsers.all(),
-                        ReplicationParsers.all(folder),
-                        TransportParsers.all(),
-                        ClusterParsers.all(folder),
-                        DnsParsers.all(),
-                        WebhookParsers.all(),
-                        contents(),
-                        settings(folder))
-                .flatMap(List::stream)
-                .toList();
+    /** Creates related parsers. The parsers of files write into the folder. */
+    private interface Group {
+        List<Parser> create(Path folder) throws IOException;
+    }
+
+    /** A parser, and the number of its group. */
+    record Entry(int group, Parser parser) {
+        String name() {
+            return parser.name();
+        }
     }
 
     /** Returns the parser that {@code -Dparser=} names, or all. */
-    static Stream<Parser> selected(Path folder) throws IOException {
+    static Stream<Entry> selected(Path folder) throws IOException {
         String name = System.getProperty("parser");
-        List<Parser> all = all(folder);
-        List<Parser> selected =
-                all.stream().filter(one -> name == null || one.name().equals(name)).toList();
-        if (selected.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "-Dparser=" + name + " (expected: one of " + all + ")");
+        List<Entry> all = new ArrayList<>();
+        for (int group = 0; group < GROUPS.size(); group++) {
+            for (Parser parser : ofGroup(group, folder)) {
+                all.add(new Entry(group, parser));
+            }
         }
-        return selected.stream();
+        List<String> names = all.stream().map(Entry::name).toList();
+        if (name != null && !names.contains(name)) {
+            throw new IllegalArgumentException(
+                    "-Dparser=" + name + " (expected: one of " + names + ")");
+        }
+        return all.stream().filter(one -> name == null || one.name().equals(name));
+    }
+
+    static List<Parser> ofGroup(int group, Path folder) throws IOException {
+        return GROUPS.get(group).create(folder);
     }
 
     /** A problem is a value, so these refuse nothing. */
