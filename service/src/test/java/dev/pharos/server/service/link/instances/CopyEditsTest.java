@@ -72,6 +72,21 @@ final class CopyEditsTest {
     }
 
     @Test
+    void anEditBeforeTheFirstReadOfACopyIsUndoneAndReported() {
+        Instance offline = FIRST.withEnabled(false);
+        edits.observe(List.of(offline), List.of(), readMillis);
+
+        read(offline, offline.withWeight(5));
+        act();
+
+        assertThat(forwarded).isEmpty();
+        assertThat(restored).containsExactly(offline);
+        assertThat(edits.problems())
+                .map(LinkProblem::kind)
+                .containsExactly(LinkProblem.Kind.EDIT_UNDONE);
+    }
+
+    @Test
     void aNewWeightOfTheOriginalReplacesTheOverrideAtOnce() {
         Instance first = leaveOverride();
 
