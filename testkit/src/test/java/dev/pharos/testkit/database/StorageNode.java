@@ -52,8 +52,16 @@ import java.util.stream.Stream;
 /** State machines and the log of a node on a database, without anything around them. */
 final class StorageNode implements AutoCloseable {
     private static final Duration SOON = Duration.ofMinutes(5);
+
+    /**
+     * Matches the refusals that a busy machine causes. These include a closed connection, because
+     * the database ends the session of a node that has paused for five seconds.
+     */
     private static final Pattern SLOW =
-            Pattern.compile("has not answered for|ms to answer|overloaded");
+            Pattern.compile(
+                    "has not answered for|ms to answer|overloaded"
+                            + "|Socket error|idle-in-transaction timeout");
+
     private static final Executor LATER =
             CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
 
@@ -186,7 +194,7 @@ final class StorageNode implements AutoCloseable {
                 plain.atMillis());
     }
 
-    /** Repeats a command that was refused only because the database answers slowly. */
+    /** Repeats a command that was refused only because the machine is busy. */
     CompletableFuture<ConfigOutcome> submit(ConfigCommand command) {
         return submitOnce(command)
                 .exceptionallyCompose(
