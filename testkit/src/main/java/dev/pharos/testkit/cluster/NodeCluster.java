@@ -139,8 +139,15 @@ public final class NodeCluster implements AutoCloseable {
 
     /** Returns a running node that is not the leader. */
     public NodeProcess follower() {
-        NodeProcess leader = awaitLeader();
-        return running().stream().filter(node -> node != leader).findFirst().orElseThrow();
+        return otherThan(awaitLeader());
+    }
+
+    /**
+     * Returns the first running node that is not the given node. Use it in a test that needs the
+     * leader and a second node, because the leader can change before a call of {@link #follower}.
+     */
+    public NodeProcess otherThan(NodeProcess excluded) {
+        return running().stream().filter(node -> node != excluded).findFirst().orElseThrow();
     }
 
     private Optional<NodeProcess> findLeader() {

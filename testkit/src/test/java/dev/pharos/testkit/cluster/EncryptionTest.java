@@ -178,10 +178,9 @@ final class EncryptionTest {
         List<List<String>> own =
                 keys.stream().map(file -> List.of("-Dpharos.encryption.key-file=" + file)).toList();
         try (NodeCluster cluster =
-                        NodeCluster.startWith(
-                                own, folder.resolve("nodes"), OPEN_ADMIN, OPEN_CONSOLE);
-                Curl curl = new Curl(cluster.follower().address())) {
+                NodeCluster.startWith(own, folder.resolve("nodes"), OPEN_ADMIN, OPEN_CONSOLE)) {
             NodeProcess leader = cluster.awaitLeader();
+            Curl curl = cluster.otherThan(leader).curl();
             String request = fill(curl);
             assertThat(curl.send("PUT", ENCRYPTION).body())
                     .contains("is not in the key file of", leader.address());

@@ -53,7 +53,7 @@ final class WebhookFaultIT {
         try (NodeCluster cluster =
                 NodeCluster.start(HOME.resolve("three"), 3, FLAGS.toArray(String[]::new))) {
             NodeProcess leader = cluster.awaitLeader();
-            try (Curl follower = new Curl(cluster.follower().address())) {
+            try (Curl follower = new Curl(cluster.otherThan(leader).address())) {
                 add(follower);
                 String[] instance = {
                     "serviceName",

@@ -347,7 +347,7 @@ final class SickNodeFaultIT {
                 }
             }
             NodeProcess leader = nodes.awaitLeader();
-            NodeProcess survivor = nodes.follower();
+            NodeProcess survivor = nodes.otherThan(leader);
             var restart =
                     CompletableFuture.runAsync(returning::restart, Thread::startVirtualThread);
             await().pollInterval(Duration.ofMillis(10))

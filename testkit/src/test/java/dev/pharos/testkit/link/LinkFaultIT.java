@@ -83,13 +83,13 @@ final class LinkFaultIT {
             stopped.restart();
             awaitAllMembers(cluster);
 
-            NodeProcess survivor = cluster.follower();
-            cluster.awaitLeader().kill();
+            NodeProcess killed = cluster.awaitLeader();
+            killed.kill();
             long killedNanos = System.nanoTime();
             there.deregister("orders", 83);
             there.register("orders", 84);
             at(
-                    survivor,
+                    cluster.otherThan(killed),
                     there,
                     site -> {
                         await().until(() -> site.ports("orders").contains("84 from old"));

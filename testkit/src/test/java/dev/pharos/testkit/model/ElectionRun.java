@@ -50,9 +50,9 @@ final class ElectionRun {
                                         "--set=nacos.core.auth.console.enabled=false"))
                         .toArray(String[]::new);
         try (NodeCluster cluster = NodeCluster.start(folder, 3, options);
-                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                Curl curl = new Curl(cluster.follower().address())) {
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             NodeProcess leader = cluster.awaitLeader();
+            Curl curl = cluster.otherThan(leader).curl();
             NodeProcess third =
                     cluster.nodes().reversed().stream()
                             .filter(node -> node != leader)
