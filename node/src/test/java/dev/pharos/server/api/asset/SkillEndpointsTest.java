@@ -22,6 +22,8 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uploads, publishes and downloads skills over HTTP. */
 final class SkillEndpointsTest {
@@ -326,6 +328,49 @@ final class SkillEndpointsTest {
                     .contains("change skill pdf: the namespace is protected", "exempt")
                     .doesNotContain("change request");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SKIP", "ABORT"})
+    void importsNoPartOfASkillThatDiffers(String policy) throws Exception {
+        Map<String, String> exported = Map.of("SKILL.md", MAIN, "A.txt", "exported");
+        publish(exported);
+        byte[] export = node.askForBytes("GET", "/v3/admin/cs/config/export", "").body();
+        String previewPath = "/v3/admin/ops/config/import/preview?policy=" + policy;
+        String importPath = "/v3/admin/cs/config/import?policy=" + policy;
+        assertThat(change("DELETE", "", "")).startsWith("200 ");
+        assertThat(upload("", Map.of("SKILL.md", MAIN + "A draft"))).startsWith("200 ");
+
+        assertThat(node.upload(previewPath, export).body()).contains("a different skill");
+        assertThat(node.upload(importPath, export).body()).contains("\"succCount\":0");
+        assertThat(node.status("GET", READ)).isEqualTo(404);
+
+        assertThat(change("DELETE", "", "")).startsWith("200 ");
+        node.upload(importPath, export);
+        assertThat(download(READ, "pdf/")).isEqualTo(exported);
+    }
+
+    @Test
+    void importsTheMissingFilesOfAnEqualSkill() throws Exception {
+        Map<String, String> files = Map.of("SKILL.md", MAIN, "a.txt", "text", "empty", "");
+        publish(files);
+        byte[] export = node.askForBytes("GET", "/v3/admin/cs/config/export", "").body();
+        node.answer("DELETE", "/v1/cs/configs?dataId=a.txt&group=" + GROUP, "");
+
+        assertThat(node.upload("/v3/admin/cs/config/import?policy=SKIP", export).body())
+                .contains("\"succCount\":1");
+        assertThat(download(READ, "pdf/")).isEqualTo(files);
+    }
+
+    @Test
+    void refusesAGrayReleaseOfAFile() throws Exception {
+        publish(Map.of("SKILL.md", MAIN));
+        String form = "dataId=SKILL.md&content=gray&group=" + GROUP;
+
+        assertThat(node.answer("POST", "/v1/cs/configs", form, "betaIps", "127.0.0.1"))
+                .startsWith("409 ")
+                .contains("label a version");
+        assertThat(node.read(GROUP, "SKILL.md")).isEqualTo(MAIN);
     }
 
     private void publish(Map<String, String> files) throws Exception {

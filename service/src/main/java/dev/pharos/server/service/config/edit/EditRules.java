@@ -18,6 +18,7 @@ import dev.pharos.server.service.config.edit.ConfigEdit.Remove;
 import dev.pharos.server.service.config.edit.ConfigEdit.Replace;
 import dev.pharos.server.service.config.edit.ConfigEdit.Resolved;
 import dev.pharos.server.service.config.edit.ConfigEdit.StopGray;
+import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.spi.store.Decryption;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.Optional;
@@ -74,11 +75,17 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
 
     /**
      * Validates the rule of a gray release, and checks the limit on the number of gray releases.
+     * Refuses the configurations of skills and prompts, because their APIs ignore gray releases.
      *
-     * <p>Do not move this check into the state machine. Old log entries may exceed the limit, and
+     * <p>Do not move these checks into the state machine. Old log entries may exceed the limit, and
      * replaying them must still succeed.
      */
     Optional<Fault> checkGray(ConfigKey key, GrayRelease.Rule rule) {
+        if (AssetName.isPart(key)) {
+            Phrase reason = new Phrase("skills and prompts have no gray releases; label a version");
+            return Optional.of(
+                    new Fault.FailedPrecondition(new Phrase("configuration"), key, reason));
+        }
         Optional<Fault> ofRule =
                 switch (rule) {
                     case GrayRelease.AddressRule(String ips) -> checkAddresses(ips);

@@ -2,6 +2,7 @@ package dev.pharos.server.service.config.transfer;
 
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
 
 import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigMetadata;
@@ -17,12 +18,14 @@ import dev.pharos.server.service.config.edit.ConfigEdit.Patch;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.namespace.NamespaceService;
 import dev.pharos.server.service.config.transfer.ImportStep.Action;
+import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -34,6 +37,7 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
     private static final Phrase STOPPED =
             new Phrase("the import stopped before it reached this configuration");
     private static final Phrase EXISTS = new Phrase("it exists already");
+    private static final Phrase DIFFERS = new Phrase("a different skill or prompt has this name");
 
     /** Decides what an import does with configurations that already exist. */
     public enum ImportPolicy {
@@ -209,24 +213,42 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
         Map<ConfigKey, Long> counts =
                 entries.stream().collect(groupingBy(entry -> key(target, entry), counting()));
         List<ImportStep> steps = new ArrayList<>();
+        Set<AssetName> differing = differingAssets(caller, target, entries);
         boolean isAborted = false;
         for (Entry entry : entries) {
             ConfigKey key = key(target, entry);
+            boolean differs =
+                    AssetName.owning(key, entry.metadata()).filter(differing::contains).isPresent();
             if (isAborted) {
                 steps.add(ImportStep.leavingOut(key, Action.UNREACHED, STOPPED));
             } else if (counts.getOrDefault(key, 0L) > 1) {
                 Phrase reason =
                         new Phrase("another configuration in this import has the same name");
                 steps.add(ImportStep.leavingOut(key, Action.REFUSE, reason));
-            } else if (target.policy() != ImportPolicy.OVERWRITE && exists(caller, key)) {
+            } else if (target.policy() != ImportPolicy.OVERWRITE
+                    && (differs || exists(caller, key))) {
                 isAborted = target.policy() == ImportPolicy.ABORT;
-                steps.add(
-                        ImportStep.leavingOut(key, isAborted ? Action.STOP : Action.SKIP, EXISTS));
+                Action action = isAborted ? Action.STOP : Action.SKIP;
+                steps.add(ImportStep.leavingOut(key, action, differs ? DIFFERS : EXISTS));
             } else {
                 steps.add(ImportStep.writing(edit(target, entry), Action.CREATE));
             }
         }
         return steps;
+    }
+
+    /**
+     * Returns the skills and prompts that exist with other contents. Adding their missing files
+     * would mix two skills, and could publish a draft. An equal part is no conflict, so an import
+     * can complete an interrupted import.
+     */
+    private Set<AssetName> differingAssets(Caller caller, Target target, List<Entry> entries) {
+        return entries.stream()
+                .map(entry -> edit(target, entry))
+                .filter(edit -> AssetName.isPart(edit.key()))
+                .filter(edit -> preview(caller, edit).action() == Action.OVERWRITE)
+                .flatMap(edit -> AssetName.owning(edit.key(), edit.metadata()).stream())
+                .collect(toSet());
     }
 
     private boolean exists(Caller caller, ConfigKey key) {
