@@ -84,6 +84,7 @@ test('an administrator previews and adds a link, and resolves its conflicts', as
   await answer(page, 'Preview');
   await dialog(page).getByText('2 instances of 2 services').waitFor();
   await dialog(page).getByText('1 instance of 1 service').waitFor();
+  await dialog(page).getByText('appears after the link has started').waitFor();
   await screenshots(page, 'link-preview');
   expect(await data('GET', 'v3/console/ops/link', {})).toEqual([]);
 

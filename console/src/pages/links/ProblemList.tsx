@@ -147,6 +147,9 @@ export function ProblemList({ list: { problems, problemCount }, link }: Props) {
               },
             ]}
           />
+          {link === undefined && resolvable.length > 0 && (
+            <p className="note">{t('The button "Overwrite" appears after the link has started.')}</p>
+          )}
           {unlisted > 0 && <p className="note">{t('and {count} more', { count: unlisted })}</p>}
         </>
       )}
