@@ -143,8 +143,8 @@ public final class NodeCluster implements AutoCloseable {
     }
 
     /**
-     * Returns the first running node that is not the given node. Use it in a test that needs the
-     * leader and a second node, because the leader can change before a call of {@link #follower}.
+     * Returns the first running node that is not the given node. Use it in a test that has saved
+     * the leader. After an election, {@link #follower} could return that same node.
      */
     public NodeProcess otherThan(NodeProcess excluded) {
         return running().stream().filter(node -> node != excluded).findFirst().orElseThrow();
