@@ -7,6 +7,8 @@ public final class CommaList {
     /** A short item takes 25 times its length in memory, so the number of items has a limit. */
     private static final int ITEMS_MAX = 100_000;
 
+    private static final Phrase ITEMS = new Phrase("number of items in a list");
+
     private CommaList() {}
 
     /**
@@ -15,10 +17,7 @@ public final class CommaList {
      */
     public static List<String> split(String text, String separator) {
         String[] items = text.split(separator, ITEMS_MAX + 1);
-        if (items.length > ITEMS_MAX) {
-            throw FaultException.tooLarge(
-                    new Phrase("number of items in a list"), items.length, ITEMS_MAX);
-        }
+        FaultException.requireAtMost(ITEMS, items.length, ITEMS_MAX);
         return List.of(items);
     }
 

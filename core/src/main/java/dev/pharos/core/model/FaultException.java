@@ -63,6 +63,11 @@ public final class FaultException extends RuntimeException implements Phrase.Sou
         return new FaultException(new Fault.FailedPrecondition(topic, name, reason));
     }
 
+    public static FaultException failedPrecondition(
+            Fault.Topic topic, Phrase kind, Object name, Phrase reason) {
+        return new FaultException(new Fault.FailedPrecondition(topic, kind, name, reason));
+    }
+
     public static FaultException denied(Phrase action, Object resource) {
         return new FaultException(new Fault.Denied(action, Phrase.of(resource)));
     }

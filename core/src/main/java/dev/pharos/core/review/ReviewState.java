@@ -264,12 +264,11 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
                                     "together they would exceed the limit of {limit}; publish or"
                                             + " withdraw some of them")
                             .with("limit", limit);
-            throw new FaultException(
-                    new Fault.FailedPrecondition(
-                            Topic.REQUEST,
-                            new Phrase("change requests"),
-                            new Phrase("that are pending"),
-                            reason));
+            throw FaultException.failedPrecondition(
+                    Topic.REQUEST,
+                    new Phrase("change requests"),
+                    new Phrase("that are pending"),
+                    reason);
         }
         view = view.with(kept);
     }

@@ -35,7 +35,7 @@ public final class HttpServer implements AutoCloseable {
     private static final Duration LAST_REQUEST = Duration.ofSeconds(1);
 
     private final EventLoops loops;
-    private final HttpConnection.HttpContext parts;
+    final HttpConnection.HttpContext parts;
     private final ExecutorService threads =
             Executors.newThreadPerTaskExecutor(
                     Thread.ofVirtual().name("pharos-http-", 0).factory());
@@ -138,11 +138,6 @@ public final class HttpServer implements AutoCloseable {
     public List<BufferBudget> messageBudgets() {
         HttpConnection.Memory memory = parts.memory();
         return List.of(memory.requests(), memory.responses(), memory.shared().budget());
-    }
-
-    /** Returns the number of open connections. */
-    public int connections() {
-        return parts.connections().size();
     }
 
     private void expireOverdue() {

@@ -66,8 +66,7 @@ public record ImportPreview(
     }
 
     private static FaultException refused(Phrase kind, Object name, Phrase reason) {
-        return new FaultException(
-                new Fault.FailedPrecondition(Fault.Topic.REQUEST, kind, name, reason));
+        return FaultException.failedPrecondition(Fault.Topic.REQUEST, kind, name, reason);
     }
 
     /**

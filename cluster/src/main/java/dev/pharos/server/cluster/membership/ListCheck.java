@@ -57,9 +57,7 @@ record ListCheck(
         } catch (FaultException _) { // The returned reader will report the syntax error.
             entries = 0;
         }
-        if (entries > ENTRIES_MAX) {
-            throw FaultException.tooLarge(new Phrase("nodes"), entries, ENTRIES_MAX);
-        }
+        FaultException.requireAtMost(new Phrase("nodes"), entries, ENTRIES_MAX);
         return own.at(new SeedListReader.InKey(new Phrase("the list"), text));
     }
 

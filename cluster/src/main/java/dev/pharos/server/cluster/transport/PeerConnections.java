@@ -45,7 +45,7 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
     private final PeerContext context;
     private final EventLoopGroup loops;
     private final Bootstrap bootstrap;
-    private final PeerListener listener;
+    final PeerListener listener;
 
     private final Map<PeerTarget, PeerConnector> connectors = new LinkedHashMap<>();
     private final ConcurrentMap<NodeId, OutboundConnection> routes = new ConcurrentHashMap<>();
@@ -177,15 +177,7 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
         }
     }
 
-    /**
-     * Returns the nodes that have opened a connection to this node, including nodes that this node
-     * does not connect to itself.
-     */
-    public List<Handshake> inboundNodes() {
-        return listener.inboundNodes();
-    }
-
-    /** Runs {@code listener} after each change of {@link #status} or {@link #inboundNodes}. */
+    /** Runs {@code listener} after each change of {@link #status} or of the inbound connections. */
     public void addStatusListener(Runnable listener) {
         statusListeners.add(listener);
     }

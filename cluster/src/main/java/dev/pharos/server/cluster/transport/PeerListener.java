@@ -14,7 +14,6 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,13 +46,13 @@ final class PeerListener {
     /** The connections that have authenticated. */
     private final Set<InboundConnection> authenticated = ConcurrentHashMap.newKeySet();
 
-    private final ConcurrentMap<NodeId, AcceptedPeer> acceptedPeers = new ConcurrentHashMap<>();
+    final ConcurrentMap<NodeId, AcceptedPeer> acceptedPeers = new ConcurrentHashMap<>();
     private final ConcurrentMap<Integer, PeerNetwork.MessageHandler> handlers =
             new ConcurrentHashMap<>();
     private final Set<String> refused = ConcurrentHashMap.newKeySet();
     private @Nullable Channel listening;
 
-    private record AcceptedPeer(Handshake handshake, InboundConnection connection) {}
+    record AcceptedPeer(Handshake handshake, InboundConnection connection) {}
 
     /** Creates a listener that does not accept connections yet. */
     PeerListener(PeerContext context, PeerConnections owner) {
@@ -95,10 +94,6 @@ final class PeerListener {
     int port() {
         Channel channel = listening;
         return channel == null ? 0 : ((InetSocketAddress) channel.localAddress()).getPort();
-    }
-
-    List<Handshake> inboundNodes() {
-        return acceptedPeers.values().stream().map(AcceptedPeer::handshake).toList();
     }
 
     void handle(PeerNetwork.Topic topic, PeerNetwork.MessageHandler handler) {

@@ -60,9 +60,7 @@ final class PeerConnectionsTest {
         assertThat(one.status())
                 .singleElement()
                 .satisfies(status -> assertThat(status.reached()).isTrue());
-        assertThat(two.inboundNodes())
-                .singleElement()
-                .satisfies(c -> assertThat(c.id()).isEqualTo(id("one")));
+        assertThat(two.listener.acceptedPeers).containsOnlyKeys(id("one"));
     }
 
     @Test
@@ -236,8 +234,8 @@ final class PeerConnectionsTest {
         awaitProblem(one, 0, "secret");
         awaitProblem(one, 1, "secret");
         awaitProblem(three, 0, "secret");
-        assertThat(one.inboundNodes()).isEmpty();
-        assertThat(two.inboundNodes()).isEmpty();
+        assertThat(one.listener.acceptedPeers).isEmpty();
+        assertThat(two.listener.acceptedPeers).isEmpty();
     }
 
     @Test
@@ -261,7 +259,7 @@ final class PeerConnectionsTest {
         one.setSecret("a");
         awaitProblem(two, 0, "it asks for the secret of its cluster");
         awaitProblem(one, 0, "it does not know the secret");
-        assertThat(one.inboundNodes()).isEmpty();
+        assertThat(one.listener.acceptedPeers).isEmpty();
 
         two.setSecret("a");
         awaitReached(one, "two");

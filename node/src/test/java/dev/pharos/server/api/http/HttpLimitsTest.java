@@ -131,7 +131,7 @@ final class HttpLimitsTest {
             assertThat(used.response().status()).isEqualTo(200);
             assertThat(mute.isEnded()).isTrue();
             assertThat(used.isEnded()).isTrue();
-            await().until(() -> server.server.connections() == 0);
+            await().until(() -> server.server.parts.connections().isEmpty());
         }
     }
 
@@ -151,7 +151,7 @@ final class HttpLimitsTest {
         try (RunningServer server = serverWith(new Timeouts(LONG, LONG, SHORT, SHORT))) {
             RawHttpClient client = server.connect().ask("GET", "/t/big?bytes=50000000");
             var _ = client.receives(LONG); // the server has accepted the connection
-            await().until(() -> server.server.connections() == 0);
+            await().until(() -> server.server.parts.connections().isEmpty());
             assertThat(client.isEnded()).isTrue();
             assertThat(server.serves()).isTrue();
         }
@@ -172,7 +172,7 @@ final class HttpLimitsTest {
             assertThat(first.ask("GET", "/t/echo?a=1").response().status()).isEqualTo(200);
 
             first.close();
-            await().until(() -> server.server.connections() == 1);
+            await().until(() -> server.server.parts.connections().size() == 1);
             assertThat(server.serves()).isTrue();
         }
     }
@@ -212,7 +212,7 @@ final class HttpLimitsTest {
             for (RawHttpClient client : half) {
                 client.close();
             }
-            await().until(() -> server.server.connections() == 0);
+            await().until(() -> server.server.parts.connections().isEmpty());
             RawHttpClient again = server.connect().send(head).send(new byte[900_000]);
             assertThat(again.response().body()).isEqualTo("900000 -1");
         }
@@ -248,7 +248,7 @@ final class HttpLimitsTest {
             for (RawHttpClient client : clients) {
                 client.close();
             }
-            await().until(() -> server.server.connections() == 0);
+            await().until(() -> server.server.parts.connections().isEmpty());
             RawHttpClient again = server.connect().ask("GET", "/t/big?bytes=16000000");
             assertThat(again.response().body()).hasSize(16_000_000);
         }

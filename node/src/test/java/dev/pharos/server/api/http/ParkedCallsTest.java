@@ -36,7 +36,7 @@ final class ParkedCallsTest {
             }
             await().until(() -> server.gone.get() == MANY);
             assertThat(server.parked).isEmpty();
-            await().until(() -> server.server.connections() == 0);
+            await().until(() -> server.server.parts.connections().isEmpty());
         }
     }
 
@@ -51,7 +51,7 @@ final class ParkedCallsTest {
                 assertThat(clients.get(i).response().body()).isEqualTo("for " + i);
                 clients.get(i).close();
             }
-            await().until(() -> server.server.connections() == 0);
+            await().until(() -> server.server.parts.connections().isEmpty());
             assertThat(server.gone).hasValue(0);
         }
     }
@@ -114,7 +114,7 @@ final class ParkedCallsTest {
             assertThat(parked.isEnded()).isTrue();
             parked.close();
             drained.join();
-            assertThat(server.server.connections()).isZero();
+            assertThat(server.server.parts.connections()).isEmpty();
         }
     }
 

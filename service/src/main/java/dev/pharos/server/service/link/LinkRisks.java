@@ -118,10 +118,9 @@ record LinkRisks(ThisSide here) {
                                 "{risks}. Nothing was changed. To go on anyway, confirm the change"
                                         + " (on the command line, add --force)")
                         .with("risks", Phrase.clauses(risks));
-        return new FaultException(
-                new Fault.FailedPrecondition(
-                        Fault.Topic.UNCONFIRMED,
-                        new Phrase("that affects the link {link}").with("link", link.name()),
-                        reason));
+        return FaultException.failedPrecondition(
+                Fault.Topic.UNCONFIRMED,
+                new Phrase("that affects the link {link}").with("link", link.name()),
+                reason);
     }
 }

@@ -92,16 +92,15 @@ public record GrayService(ConfigService configs, ApprovedChanges approved, Names
                         .filter(one -> !one.content().md5().equals(gray.content().md5()))
                         .isPresent();
         if (undoes && !isForced) {
-            throw new FaultException(
-                    new Fault.FailedPrecondition(
-                            Fault.Topic.OVERTAKEN,
-                            new Phrase("configuration"),
-                            key.toString(),
-                            new Phrase(
-                                    "it was published for all clients after the gray release began."
-                                            + " Promoting the gray release would undo that"
-                                            + " publication. Compare the two versions, and force"
-                                            + " the promotion if you still want it")));
+            throw FaultException.failedPrecondition(
+                    Fault.Topic.OVERTAKEN,
+                    new Phrase("configuration"),
+                    key.toString(),
+                    new Phrase(
+                            "it was published for all clients after the gray release began."
+                                    + " Promoting the gray release would undo that"
+                                    + " publication. Compare the two versions, and force"
+                                    + " the promotion if you still want it"));
         }
         ConfigContent content = gray.content();
         String type =

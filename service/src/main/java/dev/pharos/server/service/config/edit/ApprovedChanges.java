@@ -167,14 +167,13 @@ public record ApprovedChanges(ConfigEditor editor) {
      */
     private void requireRoom(ConfigChange change, AddressRule rule) {
         if (byAddress(change).isPresent() && gray(change).isEmpty()) {
-            throw new FaultException(
-                    new Fault.FailedPrecondition(
-                            Fault.Topic.REQUEST,
-                            new Phrase("configuration"),
-                            change.key().toString(),
-                            new Phrase(
-                                    "it has a gray release with another content; promote or stop"
-                                            + " that gray release first")));
+            throw FaultException.failedPrecondition(
+                    Fault.Topic.REQUEST,
+                    new Phrase("configuration"),
+                    change.key().toString(),
+                    new Phrase(
+                            "it has a gray release with another content; promote or stop"
+                                    + " that gray release first"));
         }
         FaultException.throwIfPresent(editor.rules().checkGray(change.key(), rule));
     }
