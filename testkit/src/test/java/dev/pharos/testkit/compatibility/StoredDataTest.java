@@ -108,6 +108,7 @@ final class StoredDataTest {
     }
 
     @Test
+    @Tag("all")
     void opensPostgresql() throws Exception {
         try (PostgreSql server = PostgreSql.start(NODES.resolve("database-postgresql"))) {
             opensADatabase(

@@ -10,7 +10,6 @@ import dev.pharos.testkit.machine.Folders;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Three nodes with their configurations in one database, as operators of Nacos run them. */
@@ -18,7 +17,7 @@ final class DatabaseClusterFaultIT {
     private static final Path HOME = Path.of("target", "database-cluster");
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(DatabaseKind.OF_THIS_RUN)
     void keepsConfigurationsWhenAllNodesLoseTheirData(DatabaseKind kind) {
         try (DatabaseServer server = kind.start(HOME.resolve(kind.platform()))) {
             NacosDatabase.create(server);

@@ -18,6 +18,7 @@ final class LinkLimitsTest {
     @TempDir private Path folder;
 
     @Test
+    @Tag("all")
     void spreadsLargeBatchesOverConnections() throws Exception {
         try (LinkedPair pair = new LinkedPair(folder)) {
             pair.link();

@@ -72,6 +72,7 @@ final class StoreLaws {
 
     /** Mixes all features and faults in the official schema. */
     @Test
+    @Tag("all")
     void readsEqualTheModelWithPostgresql() throws Exception {
         eachOfPostgresql(LongStream.of(8));
     }

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -186,6 +187,7 @@ final class MessagesTest {
 
     /** Asks a follower, which gets the findings and the status of the link from the leader. */
     @Test
+    @Tag("all")
     void nodesSendTheirTextsInAFurtherLanguage(@TempDir Path folder) throws Exception {
         writePseudoLanguage(folder);
         ServerBuild current = ServerBuild.current();
