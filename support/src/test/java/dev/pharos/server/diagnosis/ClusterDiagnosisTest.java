@@ -10,6 +10,8 @@ import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,10 @@ final class ClusterDiagnosisTest {
 
     private static Finding finding(FindingKind kind, Object place) {
         Finding finding = kind.at(place);
-        for (String name : kind.arguments()) {
+        Set<String> names = new TreeSet<>(kind.cause().whole().placeholders());
+        names.addAll(kind.remedy().whole().placeholders());
+        names.remove("place");
+        for (String name : names) {
             finding = finding.with(name, name);
         }
         return finding;

@@ -268,12 +268,18 @@ final class PhraseRules {
                 case MemberSelectTree kind
                         when kind.getExpression().toString().equals("FindingKind") ->
                         Stream.of(
-                                Set.copyOf(
-                                        FindingKind.valueOf(kind.getIdentifier().toString())
-                                                .arguments()));
+                                argumentsOf(FindingKind.valueOf(kind.getIdentifier().toString())));
                 case IdentifierTree name -> placeholdersOf(variables.get(name.toString()));
                 default -> key(tree).stream().map(key -> placeholders(key.english()));
             };
+        }
+
+        /** Returns the placeholders that remain after {@link FindingKind#at}. */
+        private static Set<String> argumentsOf(FindingKind kind) {
+            Set<String> names = new TreeSet<>(kind.cause().whole().placeholders());
+            names.addAll(kind.remedy().whole().placeholders());
+            names.remove("place");
+            return names;
         }
 
         @Override

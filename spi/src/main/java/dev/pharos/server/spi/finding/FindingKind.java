@@ -12,10 +12,8 @@ import static dev.pharos.server.spi.finding.Scope.OBSERVER;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The catalogue of all findings, which are the problems that a node reports to its operator. Each
@@ -1111,7 +1109,6 @@ public enum FindingKind {
             "choose another port, or set the port to 0 to turn it off. The console API is also"
                     + " available on server.port");
 
-    private static final String PLACE = "place";
     private static final String UNREACHED = "entry-";
 
     private final String code;
@@ -1176,19 +1173,7 @@ public enum FindingKind {
         return Statement.parse(remedy);
     }
 
-    /**
-     * Returns the names of all placeholders except {@code place}, in the order in which they appear
-     * in the English cause and remedy.
-     */
-    public List<String> arguments() {
-        return Stream.of(cause(), remedy())
-                .flatMap(text -> text.whole().placeholders().stream())
-                .distinct()
-                .filter(name -> !name.equals(PLACE))
-                .toList();
-    }
-
-    /** Creates a report of this problem. Set each of its {@link #arguments} with {@code with}. */
+    /** Creates a report of this problem. Fill its other placeholders with {@code with}. */
     public Finding at(Object place) {
         return new Finding(
                         this,
@@ -1197,6 +1182,6 @@ public enum FindingKind {
                         remedy(),
                         Optional.empty(),
                         Optional.empty())
-                .with(PLACE, place);
+                .with("place", place);
     }
 }

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,7 +28,10 @@ final class FindingKindTest {
     void fillsBothLanguages(FindingKind kind) {
 
         Findings.Finding finding = kind.at("<place>");
-        for (String name : kind.arguments()) {
+        Set<String> names = new TreeSet<>(kind.cause().whole().placeholders());
+        names.addAll(kind.remedy().whole().placeholders());
+        names.remove("place");
+        for (String name : names) {
             finding = finding.with(name, "<" + name + ">");
         }
 
