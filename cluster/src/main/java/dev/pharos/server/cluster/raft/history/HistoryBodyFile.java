@@ -362,9 +362,8 @@ final class HistoryBodyFile {
                         copy(old, oldOffsets.get(place), first + place, texts);
                 if (record.isPresent()) {
                     offsets.put(place, Math.toIntExact(at));
-                    long from = at;
+                    openFile.write(record.get(), at);
                     at += record.get().limit();
-                    openFile.write(record.get(), from);
                 }
             }
             openFile.write(index(offsets, count), at);
