@@ -12,6 +12,7 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.storage.ChangeHints;
 import dev.pharos.server.storage.LocalCopy;
 import dev.pharos.server.storage.StorageSettings;
 import java.nio.file.Path;
@@ -193,6 +194,60 @@ final class DatabaseAwayTest {
             assertThat(node.text("a")).isEqualTo("one");
             server.thaw();
             awaitBack(node, "two");
+        }
+    }
+
+    /** Makes the node a member of a cluster whose hints never arrive. */
+    private static void joinWithoutHints(StorageNode node) {
+        node.log().exchange(new ChangeHints(new DirectLink(), List::of));
+    }
+
+    @Test
+    void memberMayLackConfigurationsWhileTheDatabaseIsSilentButNotWhileItIsDown() throws Exception {
+        try (StorageNode standalone = node();
+                StorageNode member = node()) {
+            joinWithoutHints(member);
+            member.publish("a", "one");
+            server.freeze();
+            await().until(() -> member.log().incompleteReason().isPresent());
+            assertThat(member.text("a")).isEqualTo("one");
+            assertThat(standalone.log().incompleteReason()).isEmpty();
+
+            server.kill();
+            await().until(() -> member.log().incompleteReason().isEmpty());
+        }
+    }
+
+    @Test
+    void memberMayLackConfigurationsIfOnlyTheStandbyFailsAtOnce() throws Exception {
+        try (DatabaseProxy proxy = DatabaseProxy.start(server.port())) {
+            String master = server.url("nacos").replace(":" + server.port(), ":" + proxy.port());
+            try (StorageNode member =
+                    StorageNode.start(
+                            StorageNode.settings(
+                                    DatabaseServer.USER, master, server.url("missing")))) {
+                joinWithoutHints(member);
+                await().during(BACK).until(() -> member.log().incompleteReason().isEmpty());
+                proxy.delayAnswers(BUSY);
+                await().during(BACK).until(() -> member.log().incompleteReason().isPresent());
+            }
+        }
+    }
+
+    @Test
+    void memberMayLackConfigurationsWhileItReadsThroughANarrowLink() throws Exception {
+        try (DatabaseProxy proxy = DatabaseProxy.start(server.port());
+                StorageNode writer = node();
+                StorageNode member = StorageNode.start(through(proxy, BUSY))) {
+            joinWithoutHints(member);
+            String large = "x".repeat(4 << 20);
+            proxy.limitRate(50_000);
+            writer.publish("a", large);
+            await().until(() -> member.log().incompleteReason().isPresent());
+
+            proxy.limitRate(Integer.MAX_VALUE);
+            await().until(() -> member.log().incompleteReason().isEmpty());
+            assertThat(member.text("a")).hasSameSizeAs(large);
         }
     }
 

@@ -154,7 +154,7 @@ public final class DatabaseLog implements DatabaseStore {
 
     @Override
     public Optional<Fault> incompleteReason() {
-        return applier.isCurrent() && !worker.isHinted() ? Optional.empty() : refusal();
+        return worker.incompleteReason();
     }
 
     @Override

@@ -17,7 +17,7 @@ final class DatabaseStatus {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
     /** Writes are refused if the database has not answered for this long. */
-    private static final Duration SILENCE = Duration.ofMillis(900);
+    static final Duration SILENCE = Duration.ofMillis(900);
 
     /** If a statement takes longer than this, {@link LivenessCheck} begins to ask the database. */
     private static final Duration LATE = Duration.ofMillis(150);
@@ -42,6 +42,9 @@ final class DatabaseStatus {
     private static final Phrase REMEDY =
             new Phrase(
                     "service discovery still works; try again when this node can use the database");
+
+    static final Fault LAGGING =
+            unavailable(new Phrase("this node has not checked the database for changes recently"));
 
     static final Phrase PLACE = new Phrase("database");
 
@@ -79,11 +82,8 @@ final class DatabaseStatus {
         return new Fault.Unavailable(cause, REMEDY);
     }
 
-    /** Returns the fault for a database that has not answered for the given time. */
-    private static Fault silent(Duration time) {
-        return unavailable(
-                new Phrase("the database has not answered for {millis} ms")
-                        .with("millis", time.toMillis()));
+    private static Phrase ofDatabase(Phrase reason) {
+        return new Phrase("the database {reason}").with("reason", reason);
     }
 
     /** Records that a new series of queries starts. */
@@ -147,13 +147,10 @@ final class DatabaseStatus {
             return;
         }
         if (slowest.compareTo(SILENCE) >= 0) {
-            fails(
-                    FindingKind.DATABASE_UNREACHABLE,
-                    new Phrase(
-                                    "{place} takes no writes: it takes more than {millis} ms to"
-                                            + " answer")
-                            .with("place", place)
-                            .with("millis", SILENCE.toMillis()));
+            Phrase slow =
+                    new Phrase("{place} takes no writes: it takes more than {millis} ms to answer");
+            Phrase reason = slow.with("place", place).with("millis", SILENCE.toMillis());
+            fails(FindingKind.DATABASE_UNREACHABLE, reason);
             return;
         }
         workedNanos = runtime.nanos();
@@ -179,13 +176,7 @@ final class DatabaseStatus {
      * @param reason the reason, which starts with the address of the database
      */
     Fault fails(FindingKind kind, Phrase reason) {
-        finding =
-                Optional.of(
-                        kind.at(PLACE)
-                                .with(
-                                        "reason",
-                                        new Phrase("the database {reason}")
-                                                .with("reason", reason)));
+        finding = Optional.of(kind.at(PLACE).with("reason", ofDatabase(reason)));
         return refuse(reason, REMEDY);
     }
 
@@ -200,11 +191,8 @@ final class DatabaseStatus {
     }
 
     private Fault refuse(Phrase reason, Phrase remedy) {
-        Fault fault =
-                new Fault.Unavailable(
-                        new Phrase("the database {reason}").with("reason", reason), remedy);
-        Optional<Fault> before = refusal.getAndSet(Optional.of(fault));
-        if (!before.equals(Optional.of(fault))) {
+        Fault fault = new Fault.Unavailable(ofDatabase(reason), remedy);
+        if (!refusal.getAndSet(Optional.of(fault)).equals(Optional.of(fault))) {
             LOG.warn(
                     "{}",
                     Phrase.inContext("warning", "{cause}; {remedy}")
@@ -221,9 +209,11 @@ final class DatabaseStatus {
     Optional<Fault> refusal() {
         Optional<Fault> known = refusal.get();
         Duration longest = longestSilence();
-        return known.isPresent() || longest.compareTo(SILENCE) < 0
-                ? known
-                : Optional.of(silent(longest));
+        if (known.isPresent() || longest.compareTo(SILENCE) < 0) {
+            return known;
+        }
+        Phrase silent = new Phrase("the database has not answered for {millis} ms");
+        return Optional.of(unavailable(silent.with("millis", longest.toMillis())));
     }
 
     /** Returns the problem to report to the operator while writes are refused, if there is one. */

@@ -28,6 +28,7 @@ import dev.pharos.server.storage.tables.Sequences;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +77,9 @@ final class DatabaseWorker {
     /** The time between two reconnects while the account lacks a privilege. */
     private static final Duration GRANT_CHECK = Duration.ofSeconds(5);
 
+    /** A node lags if {@link #checkedNanos} is older than this. Must exceed the poll interval. */
+    private static final Duration LAG_MAX = Duration.ofSeconds(4);
+
     private static final Duration START_MAX = Duration.ofMinutes(2);
     private static final Duration CLOSE_MAX = Duration.ofSeconds(1);
 
@@ -109,6 +113,9 @@ final class DatabaseWorker {
 
     /** The number of change notifications from other nodes that this node has already handled. */
     private volatile long hintsFollowed;
+
+    /** The last time at which this node had all changes, or found that the database is down. */
+    private volatile long checkedNanos;
 
     private final List<IntConsumer> connectionListeners = new CopyOnWriteArrayList<>();
 
@@ -259,11 +266,13 @@ final class DatabaseWorker {
     private void run() {
         Map<String, Exception> reasons = new TreeMap<>(); // The last failure of each address.
         int failures = 0; // The number of failures in a row.
+        int quickFailures = 0; // The number of attempts in a row that failed at once.
         applier.readCopy(dependencies.copy());
         while (!closed && !dependencies.cluster().canDecide()) {
             pause(WATCH);
         }
         while (!closed) {
+            long began = runtime.nanos();
             status.begins();
             try (Session session = connector.open(status::asks)) {
                 open(session);
@@ -307,6 +316,10 @@ final class DatabaseWorker {
             }
             connector.next();
             failures++;
+            // If every address fails at once, the database is usually down for all nodes, so this
+            // node misses no changes. A timeout may instead be a fault of this node's network.
+            quickFailures = isRecent(began, DatabaseStatus.SILENCE) ? quickFailures + 1 : 0;
+            checkedNanos = quickFailures >= connector.size() ? began : checkedNanos;
             if (failures < connector.size() && !closed) {
                 continue; // The next address may be the new master.
             }
@@ -328,11 +341,9 @@ final class DatabaseWorker {
     }
 
     private Fault away(Map<String, Exception> reasons) {
-        Phrase all =
-                Phrase.clauses(
-                        reasons.entrySet().stream()
-                                .map(one -> takesNoWrites(one.getKey(), one.getValue()))
-                                .toList());
+        List<Phrase> clauses = new ArrayList<>();
+        reasons.forEach((place, failure) -> clauses.add(takesNoWrites(place, failure)));
+        Phrase all = Phrase.clauses(clauses);
         for (Exception reason : reasons.values()) {
             if (reason instanceof ReloadRefusedException refused) {
                 return status.holds(all, refused.remedy());
@@ -379,7 +390,9 @@ final class DatabaseWorker {
         applier.open(session, columns);
         // Apply the changes that were made while the tables were loading, so that this node does
         // not answer "not found" for a new configuration.
+        long began = runtime.nanos();
         applier.follow(session);
+        checkedNanos = began;
         if (connector.hasOthers()) {
             ChangeLog.probe(session);
             session.rollback();
@@ -416,7 +429,7 @@ final class DatabaseWorker {
      */
     private boolean awaitsGrant() {
         return status.finding().filter(one -> one.kind() == FindingKind.DATABASE_DENIED).isPresent()
-                && runtime.nanos() - openedNanos > GRANT_CHECK.toNanos();
+                && !isRecent(openedNanos, GRANT_CHECK);
     }
 
     private void cycle(Session session) throws SQLException {
@@ -427,6 +440,7 @@ final class DatabaseWorker {
             pause(settings.poll());
         }
         long hinted = hintsReceived.get();
+        long began = runtime.nanos();
         status.begins();
         storeCheck.repeatIfDue(session, applier.position());
         barriers.begin();
@@ -442,11 +456,28 @@ final class DatabaseWorker {
         }
         status.rests();
         hintsFollowed = hinted;
+        checkedNanos = began;
         barriers.complete(applier.settled());
     }
 
+    /**
+     * Returns why this node may lack configurations that other nodes have written. A cluster member
+     * that lags cannot rely on hints, because the same network fault may delay them.
+     */
+    Optional<Fault> incompleteReason() {
+        boolean isClusterMember = hints.isPresent();
+        if (isClusterMember && !isRecent(checkedNanos, LAG_MAX)) {
+            return Optional.of(status.refusal().orElse(DatabaseStatus.LAGGING));
+        }
+        return applier.isCurrent() && !isHinted() ? Optional.empty() : status.refusal();
+    }
+
+    private boolean isRecent(long nanos, Duration limit) {
+        return runtime.nanos() - nanos < limit.toNanos();
+    }
+
     /** Returns whether another node has announced a change that this node has not read yet. */
-    boolean isHinted() {
+    private boolean isHinted() {
         return hintsReceived.get() > hintsFollowed;
     }
 
