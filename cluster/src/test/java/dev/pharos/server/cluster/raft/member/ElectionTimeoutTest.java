@@ -69,7 +69,8 @@ final class ElectionTimeoutTest {
                 await().until(() -> follower.leader().isEmpty()); // in pre-vote
                 group.hub().heal();
                 group.hub().notifyReached(follower.id(), leader.id(), true);
-                await().until(() -> follower.leader().equals(Optional.of(leader.id())));
+                Optional<NodeId> found = await().until(follower::leader, Optional::isPresent);
+                assertThat(found).as("leader in term %d", follower.term()).contains(leader.id());
                 answer(follower.log().append(remove("n" + i)));
             }
             assertThat(group.leader()).isEqualTo(first);
