@@ -266,7 +266,7 @@ final class DatabaseWorker {
     private void run() {
         Map<String, Exception> reasons = new TreeMap<>(); // The last failure of each address.
         int failures = 0; // The number of failures in a row.
-        int quickFailures = 0; // The number of attempts in a row that failed at once.
+        int quickFailures = 0; // The number of attempts in a row that failed quickly.
         applier.readCopy(dependencies.copy());
         while (!closed && !dependencies.cluster().canDecide()) {
             pause(WATCH);
@@ -316,7 +316,7 @@ final class DatabaseWorker {
             }
             connector.next();
             failures++;
-            // If every address fails at once, the database is usually down for all nodes, so this
+            // If every address fails quickly, the database is usually down for all nodes, so this
             // node misses no changes. A timeout may instead be a fault of this node's network.
             quickFailures = isRecent(began, DatabaseStatus.SILENCE) ? quickFailures + 1 : 0;
             checkedNanos = quickFailures >= connector.size() ? began : checkedNanos;
