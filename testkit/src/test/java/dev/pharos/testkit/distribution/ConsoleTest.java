@@ -145,6 +145,7 @@ final class ConsoleTest {
     }
 
     @Test
+    @Tag("all")
     void signsInAtAProvider(@TempDir Path folder) throws Exception {
         requireBrowser();
         int proxy = FreePorts.forNode();

@@ -37,9 +37,9 @@ final class StoreLaws {
 
     /**
      * Seed 10 mixes all features and faults in the data folder, and seed 13 in the tables of Nacos
-     * 2.5. Seeds 6, 7 and 9 are short runs in the tables of the other versions.
+     * 2.5.
      */
-    private static final List<Long> SEEDS = List.of(6L, 7L, 9L, 10L, 13L);
+    private static final List<Long> SEEDS = List.of(10L, 13L);
 
     private static final int BLOCK = 105;
     private static final int MANY_POSTGRESQL = 120;

@@ -120,6 +120,7 @@ final class PortLaws {
     }
 
     @Test
+    @Tag("all")
     void udp() throws Exception {
         try (DatagramSocket silent = new DatagramSocket(0, LOOPBACK)) {
             check(
@@ -132,6 +133,7 @@ final class PortLaws {
     }
 
     @Test
+    @Tag("all")
     void dns() throws Exception {
         check(
                 dnsPort,
@@ -141,6 +143,7 @@ final class PortLaws {
     }
 
     @Test
+    @Tag("all")
     void betweenNodes() throws Exception {
         check(
                 port - 1000,
@@ -151,6 +154,7 @@ final class PortLaws {
     }
 
     @Test
+    @Tag("all")
     void links() throws Exception {
         check(port, List.of(new Traffic("endless responses to links", this::endlessResponses)));
     }
