@@ -65,15 +65,13 @@ final class MemberMonitor implements MemberHealth {
         LibraryNode.Progress now = member.lastProgress();
         progress.sample(now.applied(), Math.max(now.committed(), transport.leaderCommitted()));
         if (lagged != progress.isLagging()) {
-            LOG.info(
-                    "{} applied={}",
-                    lagged
-                            ? "this node has caught up with the log"
-                            : "this node is lagging behind the Raft log",
-                    progress.applied());
+            String state = lagged ? "has caught up with the log" : "is lagging behind the Raft log";
+            LOG.info("this node {} applied={}", state, progress.applied());
         }
+        // Treat a silent leader as no leader. The election timeout grows after late heartbeats,
+        // and would then detect the silence too late.
         boolean hasLeader = log.leaderTracker.leaderIn(member.term()).isPresent();
-        leaderlessSamples = hasLeader ? 0 : leaderlessSamples + 1;
+        leaderlessSamples = hasLeader && leadsOrHearsLeader() ? 0 : leaderlessSamples + 1;
         if (leaderlessSamples >= ELECTION_SAMPLES || hasStoodStill()) {
             isUnconfirmed = true;
         }
@@ -93,9 +91,8 @@ final class MemberMonitor implements MemberHealth {
      * not enough proof: if this process was paused, the message may be old.
      */
     private void confirm() {
-        if (isUnconfirmed
-                && log.leaderTracker.leader().isPresent()
-                && isConfirming.compareAndSet(false, true)) {
+        boolean canAsk = log.leaderTracker.leader().isPresent() && leadsOrHearsLeader();
+        if (isUnconfirmed && canAsk && isConfirming.compareAndSet(false, true)) {
             var _ =
                     log.barrier()
                             .whenComplete(
@@ -137,10 +134,9 @@ final class MemberMonitor implements MemberHealth {
         if (refusal != null && transport.leaderCommitted() > progress.applied()) {
             return Optional.of(refusal);
         }
-        // A member that reports lag is taken out of service. Without a leader it cannot catch up,
-        // but it can still serve ephemeral instances. So report lag only while there is a leader.
-        return hangingDisk()
-                .or(() -> catchUp().filter(_ -> hearsLeader() || log.leaderTracker.leads()));
+        // Report lag only while there is a leader. Lag makes reads of unknown services fail, but
+        // service discovery must keep working without a leader.
+        return hangingDisk().or(() -> catchUp().filter(_ -> leadsOrHearsLeader()));
     }
 
     /**
@@ -170,20 +166,30 @@ final class MemberMonitor implements MemberHealth {
         return diskTrouble().or(() -> Optional.of(new Fault.Unavailable(cause, OTHER_NODE)));
     }
 
+    private boolean leadsOrHearsLeader() {
+        return log.leaderTracker.leads() || hearsLeader();
+    }
+
+    /**
+     * Returns whether a leader has sent a message recently. The limit is at least two heartbeat
+     * intervals, which depend on the configured election timeout.
+     */
     private boolean hearsLeader() {
-        return runtime.steadyMillis() - transport.heardMillis() < NoLeaderReason.ELECTION_MILLIS;
+        long timeoutMillis = log.settings.member().electionTimeout().toMillis();
+        long heartbeatMillis = timeoutMillis / RaftMember.HEARTBEATS;
+        long silentMillis = runtime.steadyMillis() - transport.heardMillis();
+        return silentMillis < Math.max(NoLeaderReason.ELECTION_MILLIS, 2 * heartbeatMillis);
     }
 
     @Override
     public Optional<Fault> isolation() {
-        return isUnconfirmed || hasStoodStill()
-                ? Optional.of(
-                        new Fault.Unavailable(
-                                new Phrase(
-                                                "node {name} has lost contact with the leader, so"
-                                                        + " its data may be out of date")
-                                        .with("name", name),
-                                OTHER_NODE))
-                : Optional.empty();
+        if (!isUnconfirmed && !hasStoodStill()) {
+            return catchUp();
+        }
+        Phrase cause =
+                new Phrase(
+                        "node {name} has lost contact with the leader, so its data may be out of"
+                                + " date");
+        return Optional.of(new Fault.Unavailable(cause.with("name", name), OTHER_NODE));
     }
 }

@@ -84,7 +84,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
     final NodeRuntime runtime;
-    private final RaftSettings settings;
+    final RaftSettings settings;
     final Subjects subjects;
     private final Executor loop;
     final ApplyBacklog backlog = new ApplyBacklog();

@@ -22,8 +22,9 @@ public interface MemberHealth {
     Optional<Fault> lag();
 
     /**
-     * Returns a fault if this member has lost contact with the leader. Its data may then be out of
-     * date.
+     * Returns a fault if this member has lost contact with the leader, or lags behind it. Its data
+     * may then be out of date. Unlike {@link #lag}, this also reports lag while the leader is
+     * silent.
      */
     Optional<Fault> isolation();
 }

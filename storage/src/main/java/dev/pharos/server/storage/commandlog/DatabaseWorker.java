@@ -77,7 +77,10 @@ final class DatabaseWorker {
     /** The time between two reconnects while the account lacks a privilege. */
     private static final Duration GRANT_CHECK = Duration.ofSeconds(5);
 
-    /** A node lags if {@link #checkedNanos} is older than this. Must exceed the poll interval. */
+    /**
+     * A node lags if {@link #checkedNanos} is older than this. The value must exceed the poll
+     * interval, and stay below the five seconds that docs/reliability.md guarantees.
+     */
     private static final Duration LAG_MAX = Duration.ofSeconds(4);
 
     private static final Duration START_MAX = Duration.ofMinutes(2);

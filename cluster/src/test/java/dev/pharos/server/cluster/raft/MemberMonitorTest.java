@@ -1,0 +1,70 @@
+package dev.pharos.server.cluster.raft;
+
+import static dev.pharos.server.cluster.raft.RecordingState.remove;
+import static dev.pharos.server.cluster.raft.ReplyAssertions.answer;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.server.spi.cluster.MemberHealth;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A follower must report that its data may be out of date, so that it does not answer 404. */
+final class MemberMonitorTest {
+    private static final RaftSettings.SnapshotPolicy NEVER =
+            new RaftSettings.SnapshotPolicy(Long.MAX_VALUE, Long.MAX_VALUE, Duration.ofDays(1));
+
+    @TempDir Path folder;
+
+    private ThreeMembersInProcess group;
+
+    @BeforeEach
+    void start() {
+        group = ThreeMembersInProcess.steady(folder, NEVER);
+    }
+
+    @AfterEach
+    void close() {
+        group.close();
+        assertThat(group.broken()).isEmpty();
+    }
+
+    @Test
+    void laggingFollowerStaysOutOfDateWhenItsLeaderFallsSilent() throws Exception {
+        ThreeMembersInProcess.RunningMember leader = group.member(group.leader());
+        ThreeMembersInProcess.RunningMember follower = group.member(group.follower());
+        MemberHealth health = follower.log().health();
+        await().until(() -> health.isolation().isEmpty());
+        CompletableFuture<Void> stall = follower.recordingState().stall();
+        try {
+            answer(leader.log().append(remove("stalls")));
+            answer(leader.log().append(remove("missed")));
+            await().until(() -> health.lag().isPresent());
+            group.hub().isolate(follower.id());
+            await().until(() -> health.lag().isEmpty());
+            assertThat(health.isolation()).isPresent();
+        } finally {
+            stall.complete(null);
+        }
+        group.hub().heal();
+        await().until(() -> health.isolation().isEmpty());
+        assertThat(follower.recordingState().applied()).contains("missed");
+    }
+
+    @Test
+    void followerNoticesASilentLeaderBeforeARaisedElectionTimeoutEnds() {
+        ThreeMembersInProcess.RunningMember follower = group.member(group.follower());
+        MemberHealth health = follower.log().health();
+        follower.log().member().orElseThrow().expectLeader(Duration.ofMinutes(1));
+        await().until(() -> follower.leader().isPresent() && health.isolation().isEmpty());
+        group.hub().isolate(follower.id());
+        await().atMost(Duration.ofSeconds(30)).until(() -> health.isolation().isPresent());
+        group.hub().heal();
+        await().until(() -> health.isolation().isEmpty());
+    }
+}
