@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.raft;
 
 import static dev.pharos.server.cluster.raft.RecordingState.remove;
 import static dev.pharos.server.cluster.raft.ReplyAssertions.answer;
+import static dev.pharos.server.cluster.raft.ThreeMembersInProcess.NO_SNAPSHOTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,16 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A follower must report that its data may be out of date, so that it does not answer 404. */
 final class MemberMonitorTest {
-    private static final RaftSettings.SnapshotPolicy NEVER =
-            new RaftSettings.SnapshotPolicy(Long.MAX_VALUE, Long.MAX_VALUE, Duration.ofDays(1));
-
     @TempDir Path folder;
 
     private ThreeMembersInProcess group;
 
     @BeforeEach
     void start() {
-        group = ThreeMembersInProcess.steady(folder, NEVER);
+        group = ThreeMembersInProcess.steady(folder, NO_SNAPSHOTS);
     }
 
     @AfterEach

@@ -4,6 +4,7 @@ import static dev.pharos.server.cluster.raft.RecordingState.remove;
 import static dev.pharos.server.cluster.raft.ReplyAssertions.answer;
 import static dev.pharos.server.cluster.raft.ReplyAssertions.fault;
 import static dev.pharos.server.cluster.raft.ReplyAssertions.insist;
+import static dev.pharos.server.cluster.raft.ThreeMembersInProcess.NO_SNAPSHOTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,16 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three members: elections, followers, and writes during a change of leader. */
 @Order(2)
 final class RaftGroupTest {
-    private static final RaftSettings.SnapshotPolicy NEVER =
-            new RaftSettings.SnapshotPolicy(Long.MAX_VALUE, Long.MAX_VALUE, Duration.ofDays(1));
-
     @TempDir Path folder;
 
     private ThreeMembersInProcess group;
 
     @BeforeEach
     void start() {
-        group = ThreeMembersInProcess.started(folder, NEVER);
+        group = ThreeMembersInProcess.started(folder, NO_SNAPSHOTS);
         group.leader();
     }
 
@@ -180,7 +178,7 @@ final class RaftGroupTest {
         SimDisk disk = new SimDisk(1);
         try (ThreeMembersInProcess full =
                 new ThreeMembersInProcess(
-                        folder.resolve("full"), NEVER, ThreeMembersInProcess.STEADY)) {
+                        folder.resolve("full"), NO_SNAPSHOTS, ThreeMembersInProcess.STEADY)) {
             full.put(0, disk);
             full.addMembers();
             ThreeMembersInProcess.RunningMember first = full.member(0);

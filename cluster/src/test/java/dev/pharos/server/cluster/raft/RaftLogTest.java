@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.raft;
 import static dev.pharos.server.cluster.raft.RecordingState.remove;
 import static dev.pharos.server.cluster.raft.ReplyAssertions.answer;
 import static dev.pharos.server.cluster.raft.ReplyAssertions.fault;
+import static dev.pharos.server.cluster.raft.ThreeMembersInProcess.NO_SNAPSHOTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -44,8 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Promises of the replicated log beyond the contract of a command log, in a group of one. */
 final class RaftLogTest {
     private static final Duration LONG = Duration.ofMinutes(5);
-    private static final RaftSettings.SnapshotPolicy NEVER =
-            new RaftSettings.SnapshotPolicy(Long.MAX_VALUE, Long.MAX_VALUE, Duration.ofDays(1));
 
     private static final RaftSettings.SnapshotPolicy OFTEN =
             new RaftSettings.SnapshotPolicy(Long.MAX_VALUE, 10, Duration.ofDays(1));
@@ -67,14 +66,14 @@ final class RaftLogTest {
     @Test
     void restoresAcknowledgedCommandsBeforeAStartReturns() throws Exception {
         RecordingState first = new RecordingState();
-        try (RaftLog log = start(first, LONG, NEVER)) {
+        try (RaftLog log = start(first, LONG, NO_SNAPSHOTS)) {
             for (int i = 0; i < 100; i++) {
                 assertThat(answer(log.append(remove("n" + i))))
                         .isEqualTo(new ConfigOutcome.Done(i + 1));
             }
         }
         RecordingState second = new RecordingState();
-        try (RaftLog log = start(second, LONG, NEVER)) {
+        try (RaftLog log = start(second, LONG, NO_SNAPSHOTS)) {
             assertThat(second.applied()).hasSize(100).isEqualTo(first.applied());
             assertThat(answer(log.append(remove("next")))).isEqualTo(new ConfigOutcome.Done(101));
         }
@@ -84,7 +83,7 @@ final class RaftLogTest {
     @Test
     void batchesCommandsThatArriveDuringAWrite() throws Exception {
         RecordingState recordingState = new RecordingState();
-        try (RaftLog log = start(recordingState, LONG, NEVER)) {
+        try (RaftLog log = start(recordingState, LONG, NO_SNAPSHOTS)) {
             int before = storage.size();
             storage.hold();
             List<CompletionStage<?>> replies = new ArrayList<>();
@@ -104,7 +103,8 @@ final class RaftLogTest {
     @Test
     void refusesCommandsWhenTheQueueIsFull() throws Exception {
         RecordingState recordingState = new RecordingState();
-        RaftSettings settings = settings(new RaftSettings.QueueLimits(4, 1 << 20), LONG, NEVER);
+        RaftSettings settings =
+                settings(new RaftSettings.QueueLimits(4, 1 << 20), LONG, NO_SNAPSHOTS);
         try (RaftLog log = start(recordingState, settings)) {
             storage.hold();
             List<CompletionStage<ConfigOutcome>> replies =
@@ -123,7 +123,7 @@ final class RaftLogTest {
 
     @Test
     void startsNoLibraryTimerForABarrier() throws Exception {
-        try (RaftLog log = start(new RecordingState(), LONG, NEVER)) {
+        try (RaftLog log = start(new RecordingState(), LONG, NO_SNAPSHOTS)) {
             answer(log.barrier());
             assertThat(Thread.getAllStackTraces().keySet())
                     .extracting(Thread::getName)
@@ -134,7 +134,7 @@ final class RaftLogTest {
     @Test
     void reportsNoMissingLeaderWhenABarrierWaitsForASlowStateMachine() throws Exception {
         RecordingState recordingState = new RecordingState();
-        try (RaftLog log = start(recordingState, Duration.ofSeconds(2), NEVER)) {
+        try (RaftLog log = start(recordingState, Duration.ofSeconds(2), NO_SNAPSHOTS)) {
             CompletableFuture<Void> stall = recordingState.stall();
             try {
                 var _ = log.append(remove("a"));
@@ -148,7 +148,8 @@ final class RaftLogTest {
 
     @Test
     void refusesCommandsWhenTheQueueHasTooManyBytes() throws Exception {
-        RaftSettings settings = settings(new RaftSettings.QueueLimits(100, 1000), LONG, NEVER);
+        RaftSettings settings =
+                settings(new RaftSettings.QueueLimits(100, 1000), LONG, NO_SNAPSHOTS);
         try (RaftLog log = start(new RecordingState(), settings)) {
             assertThat(answer(log.append(remove("x".repeat(5000)))))
                     .as("a single command is accepted, whatever its size")
@@ -169,7 +170,7 @@ final class RaftLogTest {
     @Test
     void reportsUnknownOutcomeForSentAndRefusesUnsentCommandsWhenTheDiskHangs() throws Exception {
         RecordingState recordingState = new RecordingState();
-        try (RaftLog log = start(recordingState, Duration.ofSeconds(2), NEVER)) {
+        try (RaftLog log = start(recordingState, Duration.ofSeconds(2), NO_SNAPSHOTS)) {
             await().pollDelay(Duration.ofMillis(100)).until(() -> true); // lets the queue settle
             storage.hold();
             List<CompletionStage<ConfigOutcome>> sent =
@@ -188,7 +189,7 @@ final class RaftLogTest {
     @Test
     void reportsUnknownOutcomeAndThenRefusesWhenTheDiskFails() throws Exception {
         RecordingState recordingState = new RecordingState();
-        try (RaftLog log = start(recordingState, LONG, NEVER)) {
+        try (RaftLog log = start(recordingState, LONG, NO_SNAPSHOTS)) {
             storage.breakDisk();
             assertThat(fault(log.append(remove("a")))).isInstanceOf(Fault.OutcomeUnknown.class);
             await().untilAsserted(
@@ -257,7 +258,7 @@ final class RaftLogTest {
 
     @Test
     void stopsTheNodeWhenTheStateMachineFails() throws Exception {
-        try (RaftLog log = start(new RecordingState(), LONG, NEVER)) {
+        try (RaftLog log = start(new RecordingState(), LONG, NO_SNAPSHOTS)) {
             assertThat(fault(log.append(remove("poison"))))
                     .isInstanceOf(Fault.OutcomeUnknown.class);
             await().until(() -> !broken.isEmpty());
@@ -270,7 +271,7 @@ final class RaftLogTest {
 
     @Test
     void refusesCommandsAfterClose() throws Exception {
-        RaftLog log = start(new RecordingState(), LONG, NEVER);
+        RaftLog log = start(new RecordingState(), LONG, NO_SNAPSHOTS);
         log.close();
         assertThat(fault(log.append(remove("a")))).isEqualTo(RaftLog.STOPPING);
         assertThat(fault(log.barrier())).isEqualTo(RaftLog.STOPPING);
@@ -418,7 +419,7 @@ final class RaftLogTest {
     }
 
     private void takeSnapshots(int count) throws Exception {
-        try (RaftLog log = start(new RecordingState(), LONG, NEVER)) {
+        try (RaftLog log = start(new RecordingState(), LONG, NO_SNAPSHOTS)) {
             for (int i = 0; i < count; i++) {
                 answer(log.append(remove("a")));
                 answer(log.take()).close();
@@ -467,7 +468,7 @@ final class RaftLogTest {
     private RaftLog start(RecordingState recordingState, SimDisk disk) throws IOException {
         return RaftLog.start(
                 runtime,
-                settings(new RaftSettings.QueueLimits(1024, 1 << 20), LONG, NEVER),
+                settings(new RaftSettings.QueueLimits(1024, 1 << 20), LONG, NO_SNAPSHOTS),
                 new RaftLog.Dependencies(
                         recordingState,
                         Optional.of(recordingState),

@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.raft;
 import static dev.pharos.server.cluster.raft.RecordingState.remove;
 import static dev.pharos.server.cluster.raft.ReplyAssertions.answer;
 import static dev.pharos.server.cluster.raft.ReplyAssertions.insist;
+import static dev.pharos.server.cluster.raft.ThreeMembersInProcess.NO_SNAPSHOTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
@@ -37,8 +38,6 @@ import org.slf4j.LoggerFactory;
 final class RaftMembersTest {
     private static final RaftSettings.SnapshotPolicy EACH_TEN =
             new RaftSettings.SnapshotPolicy(Long.MAX_VALUE, 10, Duration.ofDays(1));
-    private static final RaftSettings.SnapshotPolicy NEVER =
-            new RaftSettings.SnapshotPolicy(Long.MAX_VALUE, Long.MAX_VALUE, Duration.ofDays(1));
 
     @TempDir Path folder;
 
@@ -137,7 +136,7 @@ final class RaftMembersTest {
     /** Without empty entries, the library may never notice that the node has caught up. */
     @Test
     void appendsEmptyEntriesWhileANodeCatchesUp() throws Exception {
-        group = new ThreeMembersInProcess(folder, NEVER);
+        group = new ThreeMembersInProcess(folder, NO_SNAPSHOTS);
         group.start(0, List.of(group.id(0)));
         group.found(0);
         group.start(1);

@@ -38,6 +38,9 @@ import java.util.function.Function;
 
 /** Three members in one process, each with its own folder, clock and state. */
 public final class ThreeMembersInProcess implements AutoCloseable {
+    public static final RaftSettings.SnapshotPolicy NO_SNAPSHOTS =
+            new RaftSettings.SnapshotPolicy(Long.MAX_VALUE, Long.MAX_VALUE, Duration.ofDays(1));
+
     static final Fault NOBODY =
             new Fault.NoLeader(Phrase.of("two of three are missing"), Phrase.of("start them"));
 

@@ -2,11 +2,11 @@ package dev.pharos.server.cluster.raft.member;
 
 import static dev.pharos.server.cluster.raft.RecordingState.remove;
 import static dev.pharos.server.cluster.raft.ReplyAssertions.answer;
+import static dev.pharos.server.cluster.raft.ThreeMembersInProcess.NO_SNAPSHOTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.cluster.raft.ThreeMembersInProcess;
 import dev.pharos.server.fixtures.ManualRuntime;
 import java.nio.file.Path;
@@ -24,9 +24,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
 final class ElectionTimeoutTest {
-    private static final RaftSettings.SnapshotPolicy NEVER =
-            new RaftSettings.SnapshotPolicy(Long.MAX_VALUE, Long.MAX_VALUE, Duration.ofDays(1));
-
     @TempDir Path folder;
 
     /**
@@ -36,7 +33,8 @@ final class ElectionTimeoutTest {
     @Test
     void replacesALeaderSoonerWhenItsConnectionsBreak() throws Exception {
         Duration silence = Duration.ofSeconds(10);
-        try (ThreeMembersInProcess group = new ThreeMembersInProcess(folder, NEVER, silence)) {
+        try (ThreeMembersInProcess group =
+                new ThreeMembersInProcess(folder, NO_SNAPSHOTS, silence)) {
             group.addMembers();
             ThreeMembersInProcess.RunningMember first = group.member(0);
             answer(first.log().append(remove("before")));
@@ -57,7 +55,7 @@ final class ElectionTimeoutTest {
     @Test
     void keepsALeaderThatOnlyOneMemberLost() throws Exception {
         try (ThreeMembersInProcess group =
-                new ThreeMembersInProcess(folder, NEVER, Duration.ofSeconds(8))) {
+                new ThreeMembersInProcess(folder, NO_SNAPSHOTS, Duration.ofSeconds(8))) {
             group.addMembers();
             int first = group.leader();
             ThreeMembersInProcess.RunningMember leader = group.member(first);
