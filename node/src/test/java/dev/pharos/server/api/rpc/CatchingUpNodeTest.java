@@ -1,5 +1,6 @@
 package dev.pharos.server.api.rpc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,11 +14,14 @@ import dev.pharos.server.bootstrap.node.NodeComponents;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.metrics.LogMeter;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CatchUpStatus;
 import dev.pharos.server.spi.store.ConfigHistoryStore;
 import dev.pharos.server.state.StateMachines;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -65,7 +69,8 @@ final class CatchingUpNodeTest {
 
     private volatile Optional<Fault> lack = Optional.of(LACK);
     private volatile Optional<Fault> doubt = Optional.of(LACK);
-    private final RpcNode node = new RpcNode(lacking());
+    private final RpcNode node =
+            new RpcNode(Settings.standard().with(SettingKeys.AUTH_ADMIN, false), lacking());
 
     private NodeComponents lacking() {
         NodeComponents plain = InMemoryStorage.components();
@@ -226,6 +231,35 @@ final class CatchingUpNodeTest {
                         "console/namespaces?show=all&namespaceId=none")) {
             assertThat(node.status("GET", "/nacos/v1/" + none)).as(none).isEqualTo("503 " + CAUSE);
         }
+    }
+
+    @Test
+    void doesNotCallAnUnknownVersionOfASkillOrPromptMissing() {
+        fill();
+        String publish = "/nacos/v1/cs/configs?group=skill_pdf&dataId=skill_index.json&content=";
+        String index = "{\"labels\":{},\"versions\":{}}";
+        assertThat(node.status("POST", publish + URLEncoder.encode(index, UTF_8)))
+                .isEqualTo("200 true");
+        assertThat(
+                        node.status(
+                                "POST",
+                                "/nacos/v3/admin/ai/prompt?promptKey=hi&version=1.0.0&template=x"))
+                .startsWith("200 ");
+
+        for (String unknown :
+                List.of(
+                        "skills?name=pdf&version=2.0.0",
+                        "skills?name=pdf&label=stable",
+                        "prompt?promptKey=hi&version=2.0.0",
+                        "prompt?promptKey=hi&label=stable")) {
+            String path = "/nacos/v3/client/ai/" + unknown;
+            doubt = Optional.empty();
+            assertThat(node.status("GET", path)).as(unknown).startsWith("404 ");
+            doubt = Optional.of(LACK);
+            assertThat(node.status("GET", path)).as(unknown).startsWith("503 ").contains(CAUSE);
+        }
+        assertThat(node.status("GET", "/nacos/v3/client/ai/prompt?promptKey=hi&version=1.0.0"))
+                .startsWith("200 ");
     }
 
     @Test

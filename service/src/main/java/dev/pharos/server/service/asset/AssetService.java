@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -52,6 +53,10 @@ public final class AssetService {
 
         private Optional<String> in(Map<String, String> labels) {
             return version.or(() -> Optional.ofNullable(labels.get(label.orElse(Asset.LATEST))));
+        }
+
+        private Optional<Version> in(Asset asset) {
+            return in(asset.labels()).flatMap(asset::find);
         }
     }
 
@@ -107,15 +112,16 @@ public final class AssetService {
 
     /** Returns the online version of a skill that a client asks for. */
     public SkillFiles skill(Caller caller, AssetName name, Selector selector) {
+        return require(name, selector, () -> findSkill(caller, name, selector));
+    }
+
+    private Optional<SkillFiles> findSkill(Caller caller, AssetName name, Selector selector) {
         Index index =
                 store.read(caller, name.published(), Index.class)
                         .orElseThrow(() -> missing(name, Selector.LATEST));
         String number = selector.in(index.labels()).orElse("");
-        List<String> paths = index.versions().get(number);
-        if (paths == null) {
-            throw missing(name, selector);
-        }
-        return new SkillFiles(number, store.files(caller, name, number, paths));
+        return Optional.ofNullable(index.versions().get(number))
+                .map(paths -> new SkillFiles(number, store.files(caller, name, number, paths)));
     }
 
     /** Returns any version of a skill, also a draft. */
@@ -130,9 +136,13 @@ public final class AssetService {
             return store.read(caller, name.published(), Prompt.class)
                     .orElseThrow(() -> missing(name, selector));
         }
+        Version version = require(name, selector, () -> findOnline(caller, name, selector));
+        return prompt(caller, name, version);
+    }
+
+    private Optional<Version> findOnline(Caller caller, AssetName name, Selector selector) {
         Asset asset = store.load(caller, name, List.of()).asset();
-        return prompt(
-                caller, name, select(name, asset, selector, one -> one.status() == Status.ONLINE));
+        return selector.in(asset).filter(one -> one.status() == Status.ONLINE);
     }
 
     /** Returns any version of a prompt, also a draft. */
@@ -143,14 +153,16 @@ public final class AssetService {
 
     /** Returns the version that an operator asks for, whatever its status is. */
     public Version version(Caller caller, AssetName name, Selector selector) {
-        return select(name, get(caller, name).asset(), selector, _ -> true);
+        return require(name, selector, () -> selector.in(get(caller, name).asset()));
     }
 
-    private static Version select(
-            AssetName name, Asset asset, Selector selector, Predicate<Version> isVisible) {
-        return selector.in(asset.labels())
-                .flatMap(asset::find)
-                .filter(isVisible)
+    /**
+     * Returns the result of a search for a version. A node that may lack recent changes does not
+     * report "not found", because clients take that answer for a deletion.
+     */
+    private <T> T require(AssetName name, Selector selector, Supplier<Optional<T>> search) {
+        return versions.configs()
+                .findConclusively(search)
                 .orElseThrow(() -> missing(name, selector));
     }
 

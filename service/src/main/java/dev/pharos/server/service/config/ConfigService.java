@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -162,6 +163,14 @@ public final class ConfigService {
     public Optional<EncodedValue<ConfigView>> find(Caller caller, ConfigKey key) {
         log.access().requireRead(caller, key);
         return stateMachine.findConclusively(() -> stateMachine.find(key));
+    }
+
+    /**
+     * Runs a search in the contents of configurations. If the search finds nothing and this node
+     * may lack recent changes, the method throws a {@code FaultException}.
+     */
+    public <T> Optional<T> findConclusively(Supplier<Optional<T>> search) {
+        return stateMachine.findConclusively(search);
     }
 
     /** Returns the current main version of a configuration. */
