@@ -44,12 +44,8 @@ record SkillHeader(String name, String description, Optional<String> version) {
             // Composing expands no aliases, and keeps each value as text.
             Optional<Node> root =
                     Optional.ofNullable(new Yaml().compose(new StringReader(front.group(1))));
-            Optional<String> version =
-                    text(root, "version").or(() -> text(field(root, "metadata"), "version"));
-            return new SkillHeader(
-                    required(root, "name"),
-                    required(root, "description"),
-                    version.filter(VersionNumbers::isValid));
+            Optional<String> version = version(root).or(() -> version(field(root, "metadata")));
+            return new SkillHeader(required(root, "name"), required(root, "description"), version);
         } catch (MarkedYAMLException e) {
             Phrase place =
                     new Phrase(" in line {line}").with("line", e.getProblemMark().getLine() + 1);
@@ -69,6 +65,10 @@ record SkillHeader(String name, String description, Optional<String> version) {
         } catch (FaultException _) {
             return "";
         }
+    }
+
+    private static Optional<String> version(Optional<Node> map) {
+        return text(map, "version").filter(VersionNumbers::isValid);
     }
 
     private static String required(Optional<Node> root, String key) {

@@ -103,7 +103,7 @@ final class SkillEndpointsTest {
     void acceptsAnArchiveAsPeopleSaveIt() throws Exception {
         String main =
                 "\u00ef\u00bb\u00bf"
-                        + MAIN.replace("name:", "metadata:\n  version: 2.1.0\nname:")
+                        + MAIN.replace("name:", "version: 1.0\nmetadata:\n  version: 2.1.0\nname:")
                                 .replace("\n", "\r\n");
         publish(
                 Map.of(
