@@ -163,24 +163,15 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
                         post(USER, "Publishes a new version of a prompt in one step")
                                 .at(paths("prompt"))
                                 .takes(DRAFT)
-                                .confirms(
-                                        r ->
-                                                save(
-                                                        r,
-                                                        false,
-                                                        asset -> asset.submit(Optional.empty()))),
+                                .confirms(r -> save(r, false, one -> one.submit(Optional.empty()))),
                         post(USER, "Creates the draft of a prompt, and returns its version")
                                 .at(paths("prompt/draft"))
                                 .takes(DRAFT)
-                                .answers(
-                                        String.class,
-                                        r -> save(r, false, asset -> asset).draft().orElseThrow()),
+                                .answers(String.class, r -> saveDraft(r, false)),
                         put(USER, "Replaces the draft of a prompt, and returns its version")
                                 .at(paths("prompt/draft"))
                                 .takes(DRAFT)
-                                .answers(
-                                        String.class,
-                                        r -> save(r, true, asset -> asset).draft().orElseThrow()),
+                                .answers(String.class, r -> saveDraft(r, true)),
                         put(USER, "Changes the description and the tags of a prompt")
                                 .at(paths("prompt/metadata"))
                                 .takes(PROMPT, DESCRIPTION, TAGS)
@@ -235,14 +226,16 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
                 prompt.md5());
     }
 
+    /** Stores a draft, and returns its version. */
+    private String saveDraft(Request request, boolean replaces) {
+        return save(request, replaces, asset -> asset).draft().orElseThrow();
+    }
+
     private Asset save(Request request, boolean replaces, UnaryOperator<Asset> then) {
         Optional<PromptDetail> base =
                 request.get(BASE)
-                        .map(
-                                _ ->
-                                        detail(
-                                                request,
-                                                new Selector(request.get(BASE), Optional.empty())));
+                        .map(number -> new Selector(Optional.of(number), Optional.empty()))
+                        .map(selector -> detail(request, selector));
         return assets.draftPrompt(
                 request.caller(),
                 request.get(PROMPT),
