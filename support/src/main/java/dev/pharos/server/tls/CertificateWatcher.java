@@ -8,7 +8,6 @@ import dev.pharos.server.spi.finding.Findings;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -102,10 +101,7 @@ final class CertificateWatcher implements AutoCloseable {
         } else if (now.isAfter(end)) {
             findings.report(FindingKind.CERTIFICATE_EXPIRED.at(place).with("time", end));
         } else if (now.plus(WARNING).isAfter(end)) {
-            findings.report(
-                    FindingKind.CERTIFICATE_EXPIRES
-                            .at(place)
-                            .with("day", end.atZone(ZoneOffset.UTC).toLocalDate()));
+            findings.report(FindingKind.CERTIFICATE_EXPIRES.at(place).with("time", end));
         } else {
             findings.withdraw(FindingKind.CERTIFICATE_EXPIRES, place);
         }

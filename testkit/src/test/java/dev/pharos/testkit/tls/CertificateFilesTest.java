@@ -101,7 +101,7 @@ final class CertificateFilesTest {
         TestCertificate over = TestCertificate.in(folder.resolve("over"), "over", "-9d", 5);
 
         assertThat(findings(made)).isEmpty();
-        assertThat(findings(soon)).singleElement().asString().contains("expires on", "chain.pem");
+        assertThat(findings(soon)).singleElement().asString().contains("expires at", "chain.pem");
         assertThat(findings(over)).singleElement().asString().contains("expired");
     }
 

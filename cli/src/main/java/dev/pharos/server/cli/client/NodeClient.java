@@ -10,6 +10,7 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.ResultCode;
 import dev.pharos.server.api.response.CodedErrors;
+import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.tls.ClientTls;
 import java.io.IOException;
@@ -374,15 +375,15 @@ public final class NodeClient {
     }
 
     public PhrasedException refused(Response response) {
-        boolean isLoginMissing =
-                response.status() == HttpURLConnection.HTTP_FORBIDDEN && token.isEmpty();
-        Phrase reason = response.reason();
+        boolean isDenied = response.status() == HttpURLConnection.HTTP_FORBIDDEN;
+        // A denial can say when a token expired. Other refusals quote the user's input unchanged.
+        Phrase reason = isDenied ? response.reason().map(Words::withLocalTimes) : response.reason();
         Phrase message =
                 new Phrase("{node} answers {status}: {reason}")
                         .with("node", base)
                         .with("status", response.status())
                         .with("reason", reason);
-        if (isLoginMissing) {
+        if (isDenied && token.isEmpty()) {
             message = message.plus(new Phrase(" (to log in, set PHAROS_USER and PHAROS_PASSWORD)"));
         }
         if (reason.english().matches("namespace \\S+ not found")) {

@@ -183,7 +183,9 @@ public final class ConfigCli {
         command.result(json -> json.objects("history", rows, JsonWriter::members));
         command.listing(rows)
                 .column("ID", one -> one.text("id", ""))
-                .column(new Phrase("TIME"), one -> Words.time(one.text("lastModifiedTime", "")))
+                .column(
+                        new Phrase("TIME"),
+                        one -> Words.withLocalTimes(one.text("lastModifiedTime", "")))
                 .column(Phrase.inContext("stored change", "CHANGE"), ConfigCli::change)
                 .column(new Phrase("BY"), one -> BuiltInUsers.describe(one.text("srcUser", "-")))
                 .column(new Phrase("FROM"), one -> one.text("srcIp", "-"))

@@ -106,7 +106,7 @@ record ReportedFinding(JsonObject json) {
                 FIRST_LINE
                         .with("name", name())
                         .with("place", text("place", "place"))
-                        .with("summary", text("summary", "cause"));
+                        .with("summary", text("summary", "cause").map(Words::withLocalTimes));
         if (json.flag("consequence", false)) {
             return List.of(RELATED.plus(first));
         }
@@ -116,7 +116,7 @@ record ReportedFinding(JsonObject json) {
         IntStream.range(0, json.texts("details").size())
                 .mapToObj(i -> Phrase.computed(language -> texts(language).texts("details").get(i)))
                 .forEach(detail -> lines.add(DETAILS.plus(detail)));
-        json.text("since").ifPresent(time -> lines.add(SINCE.plus(Words.time(time))));
+        json.text("since").ifPresent(time -> lines.add(SINCE.plus(Words.withLocalTimes(time))));
         if (json.has("nodes")) {
             lines.add(NODES.plus(Phrase.list(json.texts("nodes"))));
         }

@@ -9,11 +9,16 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Formats the names, numbers and times that several commands print. */
 public final class Words {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
+
+    /** Matches only whole words, because a time can also be a part of a configuration's name. */
+    private static final Pattern ISO_TIME =
+            Pattern.compile("(?<![\\w./:-])[\\d-]{10}T[\\d:.]+(Z|[+-][\\d:]{5})(?![\\w/-]|\\.\\w)");
 
     private Words() {}
 
@@ -33,8 +38,12 @@ public final class Words {
         return TIME.format(Instant.ofEpochMilli(epochMillis).atZone(ZoneId.systemDefault()));
     }
 
-    /** Formats a time that a node has sent in ISO 8601, and keeps any other text. */
-    public static String time(String iso) {
+    /** Replaces the ISO 8601 times in a node's text with times in the zone of this machine. */
+    public static String withLocalTimes(String text) {
+        return ISO_TIME.matcher(text).replaceAll(found -> localTime(found.group()));
+    }
+
+    private static String localTime(String iso) {
         try {
             return time(OffsetDateTime.parse(iso).toInstant().toEpochMilli());
         } catch (DateTimeParseException _) {

@@ -31,7 +31,8 @@ final class EventText {
     static Phrase reason(JsonObject event) {
         return event.object("reason")
                 .map(reason -> describe(reason).withEnglish(reason.text("message", "")))
-                .orElse(Phrase.EMPTY);
+                .orElse(Phrase.EMPTY)
+                .map(Words::withLocalTimes);
     }
 
     private static Phrase describe(JsonObject reason) {

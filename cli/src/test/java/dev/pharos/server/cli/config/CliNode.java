@@ -12,6 +12,7 @@ import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -24,9 +25,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** A node, and its command line for the users admin, ann and bob. */
+/**
+ * A node, and its command line for the users admin, ann and bob, and for guest, who has almost no
+ * rights.
+ */
 public final class CliNode implements AutoCloseable {
-    private final RunningNode node = new RunningNode(Settings.standard());
+    private final RunningNode node;
     private final List<DataFolder> logins = new ArrayList<>();
     private final Path folder;
 
@@ -41,8 +45,18 @@ public final class CliNode implements AutoCloseable {
         }
     }
 
-    /** A test cannot set PHAROS_USER, so each user gets a data folder with a token. */
     public CliNode(Path folder) throws Exception {
+        this(folder, Settings.standard());
+    }
+
+    /** Starts a node that requires logins from clients too. */
+    public static CliNode withLogins(Path folder) throws Exception {
+        return new CliNode(folder, Settings.standard().with(SettingKeys.AUTH_CLIENTS, true));
+    }
+
+    /** A test cannot set PHAROS_USER, so each user gets a data folder with a token. */
+    private CliNode(Path folder, Settings settings) throws Exception {
+        this.node = new RunningNode(settings);
         this.folder = folder;
         String admin = node.admin();
         Map<String, String> tokens =
@@ -52,7 +66,9 @@ public final class CliNode implements AutoCloseable {
                         "ann",
                         node.user(admin, "ann", "*:*:*", "rw"),
                         "bob",
-                        node.user(admin, "bob", "*:*:*", "rw"));
+                        node.user(admin, "bob", "*:*:*", "rw"),
+                        "guest",
+                        node.user(admin, "guest", "other:*:*", "r"));
         for (Map.Entry<String, String> user : tokens.entrySet()) {
             DataFolder login = DataFolder.open(folder.resolve(user.getKey()));
             logins.add(login);

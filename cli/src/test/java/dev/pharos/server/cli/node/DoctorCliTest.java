@@ -12,6 +12,7 @@ import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.bootstrap.node.LocalNode;
 import dev.pharos.server.bootstrap.node.NodeAssembly;
 import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.diagnosis.ClusterDiagnosis;
 import dev.pharos.server.fixtures.ReservedPorts;
 import dev.pharos.server.folder.DataFolder;
@@ -30,6 +31,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -58,6 +60,17 @@ final class DoctorCliTest {
         assertThat(result.status()).isZero();
         assertThat(ofStart("--json").text()).isEqualTo("{\"running\":false,\"findings\":[]}\n");
         assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void printsTheTimeInAFindingAsLocalTime() {
+        Instant expiry = Instant.parse("2027-01-31T20:00:00Z");
+        Finding finding = FindingKind.TOKEN_EXPIRES.at("ci").with("time", expiry);
+        Phrase line =
+                ReportedFinding.of(List.of(finding)).getFirst().lines(Phrase.EMPTY).getFirst();
+
+        assertThat(List.of(line.english(), line.chinese()))
+                .allSatisfy(text -> assertThat(text).contains(Words.time(expiry.toEpochMilli())));
     }
 
     @Test

@@ -395,7 +395,7 @@ public enum FindingKind {
     CERTIFICATE_EXPIRES(
             WARNING,
             MACHINE,
-            "the certificate expires on {day}, so clients will reject it from then on",
+            "the certificate expires at {time}, so clients will reject it from then on",
             "replace the file with a new certificate. No restart is needed"),
     CERTIFICATE_EXPIRED(
             "certificate-expires",
