@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
@@ -153,6 +154,22 @@ final class MessagesTest {
                 .filter(text -> !NAMES.contains(text))
                 .map(text -> text.replaceAll("\\{\\w+}", ""))
                 .forEach(words -> assertThat(words).matches("(?s).*\\p{IsHan}.*|[^A-Za-z]*"));
+    }
+
+    /** Chinese readers misread these words, or know the thing by another name. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "core/src/main/resources/translations/zh/messages.po",
+                "cli/src/main/resources/translations/zh/help.po",
+                "bin/translations/zh.po",
+                "console/src/translations/zh.po"
+            })
+    void chineseTextsAvoidMisleadingWords(String catalogue) throws IOException {
+        Pattern misleading =
+                Pattern.compile("领导者|跟随者|候选者|从节点 \\{|应得|无人监听|在此终止|申请|撤销令牌|(?<!符号)链接 \\{");
+        assertThat(Files.readAllLines(Repository.top().resolve(catalogue)))
+                .noneMatch(misleading.asPredicate());
     }
 
     /**

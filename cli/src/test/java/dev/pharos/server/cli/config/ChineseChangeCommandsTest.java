@@ -1,9 +1,12 @@
 package dev.pharos.server.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pharos.core.model.Language;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.config.CliNode.Result;
 import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
@@ -89,9 +92,22 @@ final class ChineseChangeCommandsTest {
                 .containsExactly(refused + "404：找不到变更单 9999");
         // The API v1 refuses with a plain text.
         assertThat(ann("config put a*b %", write("c.txt", "1")).exits(2).err())
-                .startsWith(refused + "400：dataId：a*b（应为：");
+                .startsWith(refused + "400：dataId：a*b，应为");
         assertThat(ann("request create % --note n", write("b.json", "{")).exits(2).err())
-                .contains("也可以用 --force=GROUP/DATA_ID 强制提交这个配置，或用 --force 强制提交全部配置）");
+                .contains("也可以用 --force=GROUP/DATA_ID 强制提交这个配置，或用 --force 强制提交全部配置");
+    }
+
+    @Test
+    void explainsAWrongPasswordAndMissingPermissions() throws Exception {
+        Path logins = folder.resolve("logins");
+        try (CliNode guarded = CliNode.withLogins(logins)) {
+            assertThatThrownBy(() -> new NodeClient(guarded.base()).loggedIn("ann", "wrong"))
+                    .extracting(failure -> Phrase.messageOf(failure).chinese())
+                    .asString()
+                    .contains("用户不存在或密码错误");
+            Result put = as("logins/guest", "config put a.txt %", write("guest.txt", "1"));
+            assertThat(put.exits(2).err()).startsWith("pharos: 未发布：").contains("读权限和写权限");
+        }
     }
 
     @Test
