@@ -74,6 +74,27 @@ final class SkillsClientIT {
     }
 
     @Test
+    void nacosCliSyncsASkill() throws Exception {
+        upload("synced");
+        cli("skill-review", "synced");
+        String server = "server=" + fixture.node().address();
+        cli(
+                "profile",
+                "set",
+                "default",
+                server,
+                "auth-type=nacos",
+                "username=nacos",
+                "password=secret");
+
+        cli("skill-sync", "mode", "nacos");
+        cli("skill-sync", "add", "synced", "--non-interactive");
+
+        assertThat(cli("skill-sync", "status")).containsPattern("synced +Synced +0.0.1");
+        expectFiles(folder.resolve(".nacos-cli/skill-sync/profiles/default/skill-repo/synced"));
+    }
+
+    @Test
     void npxSkillsAddsAPublicSkill() throws Exception {
         assumeThat(run(List.of("node", "--version")))
                 .as("skills needs Node.js 22")
