@@ -68,8 +68,8 @@ final class MemberMonitor implements MemberHealth {
             String state = lagged ? "has caught up with the log" : "is lagging behind the Raft log";
             LOG.info("this node {} applied={}", state, progress.applied());
         }
-        // Treat a silent leader as no leader. The election timeout grows after late heartbeats,
-        // and would then detect the silence too late.
+        // Treat a silent leader as no leader. Raft may notice the silence too late, because its
+        // election timeout grows after late heartbeats.
         boolean hasLeader = log.leaderTracker.leaderIn(member.term()).isPresent();
         leaderlessSamples = hasLeader && leadsOrHearsLeader() ? 0 : leaderlessSamples + 1;
         if (leaderlessSamples >= ELECTION_SAMPLES || hasStoodStill()) {
