@@ -6,6 +6,7 @@ import {
   call,
   configIn,
   createNamespace,
+  createUser,
   data,
   dialog,
   publish,
@@ -60,6 +61,18 @@ test('one dialog gives a team the rights for a group', async () => {
   await page.getByRole('button', { name: /撤销.*granted · till/ }).click();
   await answer(page, '撤销');
   await expect.poll(() => mayRead(own), WAIT).toBe(false);
+});
+
+test('an open page follows the rights of its user', async () => {
+  const token = await createUser('ivy', 'public:*:*', 'r');
+  const page = await open('configs?namespaceId=granted', { token });
+  await page.getByText('You may not see this').waitFor();
+  const permission = { role: 'role-of-ivy', resource: 'granted:*:*', action: 'rw' };
+  await data('POST', 'v3/auth/permission', permission);
+  await page.getByText('New configuration').waitFor();
+  await page.getByRole('link', { name: 'a.txt' }).first().waitFor();
+  await data('DELETE', 'v3/auth/permission', permission);
+  await page.getByText('New configuration').waitFor({ state: 'detached' });
 });
 
 test('a grant that fails halfway names the saved steps, and can be repeated', async () => {

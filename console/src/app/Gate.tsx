@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Modal, Spin } from 'antd';
-import { useCallback, useEffect, useMemo, useState } from 'react';
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { isOfProvider, readRights, type Login, type Rights } from '../api/access';
 import { readState } from '../api/cluster';
 import { setToken, whenDenied } from '../api/http';
@@ -46,10 +46,9 @@ export function Gate() {
   });
   const isOpen = state.data?.login_page_enabled === 'false';
   const rights = useQuery({
-    queryKey: ['rights'],
+    queryKey: ['access', 'rights'],
     queryFn: readRights,
     enabled: state.data !== undefined && !isOpen && token !== '' && !hasEnded,
-    refetchInterval: untilAnswered,
   });
 
   const follow = useCallback(
@@ -127,6 +126,13 @@ export function Gate() {
 }
 
 function Inside({ rights, changeToken }: { rights: Rights; changeToken: (token: string) => void }) {
+  const queries = useQueryClient();
+  const lastRights = useRef(rights);
+  // What a user may read depends on the rights, so new rights reload the page's data.
+  useEffect(() => {
+    if (lastRights.current !== rights) void queries.invalidateQueries();
+    lastRights.current = rights;
+  }, [rights, queries]);
   const scope = useAddressScope(rights);
   const namespaceId = scope?.namespaceId ?? '';
   const session = useMemo<Session>(
