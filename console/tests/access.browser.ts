@@ -123,7 +123,13 @@ test('audit, editor and refusals speak Chinese', async () => {
   await dialog(page).getByLabel('名称').fill('again');
   await dialog(page).getByLabel('ID').fill('audited');
   await answer(page, '创建');
-  await page.getByText('命名空间 audited 已存在').waitFor();
+  await dialog(page).getByText('该 ID 已存在').waitFor();
+  await answer(page, '取消');
+
+  await page.goto(`${url}#/access`);
+  await page.getByRole('button', { name: '新建用户' }).waitFor();
+  await page.goto(`${url}#/services`);
+  await page.getByRole('button', { name: '新建服务' }).waitFor();
 
   await page.goto(`${url}#/${pathOf(CONFIG)}`);
   await append(page, '!');

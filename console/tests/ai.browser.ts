@@ -9,6 +9,7 @@ import {
   createUser,
   data,
   dialog,
+  errorAt,
   publish,
   url,
   withBrowser,
@@ -129,7 +130,7 @@ test('edits and copies an MCP server without losing fields or moving the latest 
   await screenshot(page, 'mcp-new-version');
   expect(await findBarriers(page, '[role=dialog]')).toEqual([]);
   await answer(page, 'Create');
-  await page.getByText('Version 1 already exists.').waitFor();
+  await errorAt(page, 'Version', 'This version already exists.');
   await fill(page, 'Version', '2');
   await finish(page, 'Create');
   expect(await read('')).toContain('rich::1');

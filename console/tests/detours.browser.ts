@@ -9,6 +9,7 @@ import {
   createNamespace,
   data,
   dialog,
+  errorAt,
   pathOf,
   publish,
   read,
@@ -47,10 +48,46 @@ test.each([
 ])('%s, %s: an invalid %s is marked while it is typed', async (path, opener, label, text, rule) => {
   const page = await open(path);
   await page.getByRole('button', { name: opener }).click();
-  const field = page.getByLabel(label, { exact: true });
-  const item = dialog(page).locator('.ant-form-item', { has: field });
-  await item.locator(field).fill(text);
-  await item.getByText(rule).waitFor();
+  await dialog(page).getByLabel(label, { exact: true }).fill(text);
+  await errorAt(page, label, rule);
+});
+
+test('a name that is in use is marked at its field, and nothing is sent', async () => {
+  const name = 'used';
+  await data('POST', 'v3/auth/token', { name, roles: 'ci' });
+  await data('POST', 'v3/console/ns/service', { namespaceId, serviceName: name });
+  await data('POST', 'v3/console/ops/webhook', { name, url: 'http://127.0.0.1:1/', events: 'finding' });
+  const serverSpecification = JSON.stringify({ name, protocol: 'stdio', version: '1' });
+  await data('POST', 'v3/console/ai/mcp', { namespaceId: 'public', serverSpecification });
+  const page = await open('namespaces');
+  const posts: string[] = [];
+  page.on('request', (request) => request.method() === 'POST' && posts.push(request.url()));
+  for (const [path, opener, label, text, others] of [
+    ['namespaces', 'New namespace', 'ID', namespaceId, { Name: 'Again' }],
+    ['access', 'New user', 'User', 'nacos', { Password: 'a-password' }],
+    ['access?tab=tokens', 'New token', 'Name', name, { Roles: 'ci' }],
+    [`services?namespaceId=${namespaceId}`, 'New service', 'Service', name, {}],
+    ['webhooks', 'New webhook', 'Name', name, { URL: 'http://127.0.0.1:1/' }],
+    ['ai?namespaceId=public', 'New MCP server', 'Name', name, { 'Host or IP': '127.0.0.1', Port: '7001' }],
+  ] as const) {
+    await page.goto(`${url}#/${path}`);
+    await page.getByRole('button', { name: opener }).click();
+    for (const [field, value] of Object.entries({ ...others, [label]: text })) {
+      await dialog(page).getByLabel(field, { exact: true }).fill(value);
+    }
+    await answer(page, 'Create');
+    await errorAt(page, label, 'is already in use');
+    await answer(page, 'Cancel');
+  }
+  expect(posts).toEqual([]);
+  await data('DELETE', 'v3/console/ops/webhook', { name });
+});
+
+test('an MCP server with a fixed address refuses a Chinese name at its field', async () => {
+  const page = await open(`ai?namespaceId=${namespaceId}`);
+  await page.getByRole('button', { name: 'New MCP server' }).click();
+  await dialog(page).getByLabel('Name', { exact: true }).fill('天气查询');
+  await errorAt(page, 'Name', 'Use no spaces and no Chinese characters.');
 });
 
 test('a taken data ID is marked before publishing, and a full-width colon is named', async () => {
@@ -145,7 +182,11 @@ test('a long name is shown whole, and switching an instance off moves no switch'
   const link = page.getByRole('link', { name: serviceName });
   expect(await link.evaluate((one) => one.scrollWidth <= one.clientWidth)).toBe(true);
 
-  await link.click();
+  await page.keyboard.press('Control+k');
+  const hit = page.getByRole('option').getByText(serviceName);
+  expect(await hit.evaluate((one) => one.scrollWidth <= one.clientWidth)).toBe(true);
+
+  await hit.click();
   const row = page.locator('tr', { has: page.getByRole('switch') }).first();
   const before = await row.boundingBox();
   await row.getByRole('switch').click();

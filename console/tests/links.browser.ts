@@ -8,6 +8,7 @@ import {
   createUser,
   data,
   dialog,
+  errorAt,
   publish,
   read,
   url,
@@ -92,6 +93,12 @@ test('an administrator previews and adds a link, and resolves its conflicts', as
   await dialog(page).getByText('More options').click();
   await dialog(page).getByLabel('Grace period in seconds').fill('600');
   await screenshots(page, 'link-options');
+  const services = dialog(page).getByLabel('Services', { exact: true });
+  await services.fill('orders；billing、pay*');
+  const [preview] = await Promise.all([page.waitForRequest(/link\/preview/), answer(page, 'Preview')]);
+  expect(preview.postDataJSON()).toMatchObject({ services: 'orders,billing,pay*' });
+  await answer(page, 'Back');
+  await services.clear();
   await answer(page, 'Preview');
   await answer(page, 'Start the link');
   await page.getByText('2 copied from the other side, 1 copied to the other side').waitFor();
@@ -101,6 +108,7 @@ test('an administrator previews and adds a link, and resolves its conflicts', as
   await screenshots(page, 'links');
   expect(await findBarriers(page, 'main')).toEqual([]);
   expect(await data('GET', 'v3/console/ops/link', {})).toMatchObject([{ graceSeconds: 600 }]);
+  expect(await page.locator('main').innerText()).not.toContain('pharos link');
 
   const conflict = page.getByRole('row', { name: /a\.txt/ });
   await conflict.getByText('click "Overwrite"').waitFor();
@@ -115,6 +123,29 @@ test('an administrator previews and adds a link, and resolves its conflicts', as
   await answer(page, 'Overwrite');
   await page.getByText('In sync', { exact: true }).waitFor();
   expect(await read(config('c.txt'))).toMatchObject({ content: 'theirs' });
+
+  await button(page, 'New link').click();
+  await dialog(page).getByLabel('Name', { exact: true }).fill('old');
+  await answer(page, 'Preview');
+  await errorAt(page, 'Name', 'is already in use');
+});
+
+test('a note and the checklist offer a button for a different description', async () => {
+  await there('POST', 'v3/console/cs/config', { ...config('d.txt'), content: 'same', desc: 'theirs' });
+  await expect.poll(() => read(config('d.txt')), WAIT).toMatchObject({ desc: 'theirs' });
+  await publish(config('d.txt'), { content: 'same', desc: 'ours' });
+  const page = await open('links');
+  await button(page, 'Check the move').click();
+  const step = page.locator('.move-step', { hasText: 'd.txt' });
+  await step.getByText('click "Overwrite"').waitFor();
+  await page.getByText('To copy them too, click "Overwrite"').waitFor();
+  expect(await button(page, 'Overwrite').count()).toBe(2);
+  expect(await page.locator('main').innerText()).not.toContain('pharos link');
+  await screenshots(page, 'link-details');
+  await step.getByRole('button').click();
+  await dialog(page).getByText('replaces the version of this cluster').waitFor();
+  await answer(page, 'Overwrite');
+  await expect.poll(() => read(config('d.txt')), WAIT).toMatchObject({ desc: 'theirs' });
 });
 
 test('a copy shows its origin, and its edit reaches the original', async () => {

@@ -99,6 +99,13 @@ export const answer = (page: Page, name: string) =>
     .last()
     .click();
 
+/** Waits for a message below a field of the dialog. */
+export const errorAt = (page: Page, label: string, message: string) =>
+  dialog(page)
+    .locator('.ant-form-item', { has: page.getByLabel(label, { exact: true }) })
+    .getByText(message)
+    .waitFor();
+
 /** Types at the end of the editor. */
 export async function append(page: Page, text: string): Promise<void> {
   await page.locator('.content-tab .cm-content').click();

@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { findBarriers, screenshot } from './browser';
-import { answer, button, call, createNamespace, dialog, WAIT, withBrowser } from './shared';
+import { answer, button, call, createNamespace, dialog, errorAt, WAIT, withBrowser } from './shared';
 
 const open = withBrowser();
 
@@ -64,6 +64,10 @@ test('edits a prompt as a new version, and moves a label back', async () => {
   await save('first');
   await page.getByText('问候').click();
   await button(page, 'Edit').click();
+  await dialog(page).getByLabel('Version', { exact: true }).fill('0.0.1');
+  await answer(page, 'Save');
+  await errorAt(page, 'Version', 'This version already exists.');
+  await dialog(page).getByLabel('Version', { exact: true }).clear();
   await save('second');
   expect(await served()).toContain('second');
 

@@ -41,6 +41,11 @@ test('an administrator adds, tests, changes and deletes a webhook', async () => 
   const page = await open('webhooks');
   await button(page, 'New webhook').click();
   await dialog(page).getByLabel('Name', { exact: true }).fill('deploys');
+  // A label that wraps would push its field below the other fields of the row.
+  const tops = await dialog(page)
+    .locator('.ant-form-item-control')
+    .evaluateAll((all) => all.slice(0, 3).map((one) => one.getBoundingClientRect().top));
+  expect(tops).toEqual([tops[0], tops[0], tops[0]]);
   await dialog(page).getByLabel('URL').fill(`${receiver.origin}/its-token`);
   await dialog(page).getByLabel('Secret').fill('its-secret');
   await answer(page, 'Create');

@@ -8,6 +8,7 @@ import { plain } from './text';
 const UNTRANSLATED: Record<string, Text> = {
   '200 401': 'the current password is wrong',
   '200 22001': 'the namespace does not exist',
+  '400 22002': 'the namespace exists already',
   '200 100005': 'the file has no configurations',
   '500 30000': 'the server failed; its log says why',
 };

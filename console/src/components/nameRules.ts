@@ -46,6 +46,26 @@ export const nameRule = (kind: NameKind, t: Translate): RuleObject => ({
   },
 });
 
+/**
+ * Refuses a name that is in use. The rule asks the server when the form is submitted. If that
+ * lookup fails, the form is sent, and the server decides.
+ */
+export const unusedRule = (
+  isUsed: (name: string) => Promise<boolean>,
+  t: Translate,
+  text: Text = 'This name is already in use. Enter another name.',
+): RuleObject => ({
+  validateTrigger: 'onSubmit',
+  validator: async (_, typed: string | undefined) => {
+    const name = typed?.trim();
+    if (name && (await isUsed(name).catch(() => false))) throw new Error(t(text));
+  },
+});
+
+/** Returns a lookup for `unusedRule` that searches a list. */
+export const listedBy = (list: () => Promise<{ name: string }[]>) => async (name: string) =>
+  (await list()).some((one) => one.name === name);
+
 /** Returns the properties with which a `Form.Item` without a name shows a problem. */
 export const errorOf = (problem: string | undefined) =>
   problem === undefined ? {} : ({ validateStatus: 'error', help: problem } as const);

@@ -66,6 +66,12 @@ test('the code contains no Chinese', () => {
   expect(files.map(({ fileName }) => fileName)).toEqual([]);
 });
 
+test('the Chinese texts use one word for each thing', () => {
+  const texts = Object.values(CATALOGUES.find(({ language }) => language === 'zh')?.texts ?? {});
+  expect(texts).toContain('新建服务');
+  expect(texts.filter((text) => /申请|领导者|跟随者|候选者|^创建(?!者|$)/.test(text))).toEqual([]);
+});
+
 test('only the user names that Pharos gives are translated', () => {
   const names = ['(operator)', '(server)', 'link old', 'operator'];
   expect(names.map(translator('zh').user)).toEqual(['（本机运维）', '（服务端）', '同步任务 old', 'operator']);

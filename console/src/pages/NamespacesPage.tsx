@@ -10,7 +10,6 @@ import {
   type NamespaceText,
 } from '../api/cluster';
 import { listConfigs } from '../api/configs';
-import { ApiError } from '../api/http';
 import { unprotect } from '../api/review';
 import { listServices } from '../api/services';
 import type { Namespace } from '../api/types';
@@ -20,7 +19,7 @@ import { explain } from '../components/Failure';
 import { FormDialog } from '../components/FormDialog';
 import { Heading } from '../components/Heading';
 import { Name } from '../components/Name';
-import { nameRule } from '../components/nameRules';
+import { nameRule, unusedRule } from '../components/nameRules';
 import { ProtectedTag } from '../components/NamespaceTag';
 import { pathIn } from '../components/paths';
 import { plain } from '../components/text';
@@ -28,9 +27,9 @@ import { useConfirm } from '../components/useConfirm';
 import { useTranslation } from '../i18n';
 import { ProtectionDialog } from './namespaces/ProtectionDialog';
 
-const NAMESPACE_EXISTS = 22002;
-
 const idOf = (one: Namespace) => one.namespace || 'public';
+
+const isUsed = async (id: string) => (await listNamespaces()).some((one) => idOf(one) === id);
 
 /**
  * Shows the number of configurations, excluding internal configurations. The Nacos API counts them, so they are
@@ -217,14 +216,7 @@ function NamespaceDialog({ namespace, onClose }: DialogProps) {
         namespaceDesc: namespace?.namespaceDesc ?? '',
       }}
       change={({ id, ...text }) =>
-        namespace
-          ? updateNamespace(namespace.namespace, text)
-          : createNamespace(id, text).catch((error: unknown) => {
-              // A node sends this refusal only in English.
-              const exists = error instanceof ApiError && error.code === NAMESPACE_EXISTS;
-              if (!exists || t.language === 'en') throw error;
-              throw new Error(t('namespace {id} exists already', { id }), { cause: error });
-            })
+        namespace ? updateNamespace(namespace.namespace, text) : createNamespace(id, text)
       }
       onClose={onClose}
     >
@@ -235,7 +227,7 @@ function NamespaceDialog({ namespace, onClose }: DialogProps) {
         <Form.Item
           name="id"
           label="ID"
-          rules={[nameRule('namespace', t)]}
+          rules={[nameRule('namespace', t), unusedRule(isUsed, t, 'This ID is already in use. Enter another ID.')]}
           extra={t('Letters, digits, - and _; it cannot be changed later. Empty: a random one.')}
         >
           <Input />

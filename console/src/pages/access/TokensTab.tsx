@@ -12,7 +12,7 @@ import {
 import { DataTable } from '../../components/DataTable';
 import { FormDialog } from '../../components/FormDialog';
 import { Name } from '../../components/Name';
-import { nameRule } from '../../components/nameRules';
+import { listedBy, nameRule, unusedRule } from '../../components/nameRules';
 import { itemsIn, plain } from '../../components/text';
 import { Time } from '../../components/Time';
 import { clock } from '../../components/time';
@@ -88,7 +88,11 @@ export function TokensTab() {
           }
           onClose={() => setAdding(false)}
         >
-          <Form.Item name="name" label={t('Name')} rules={[{ required: true }, nameRule('token', t)]}>
+          <Form.Item
+            name="name"
+            label={t('Name')}
+            rules={[{ required: true }, nameRule('token', t), unusedRule(listedBy(listTokens), t)]}
+          >
             <Input autoFocus autoComplete="off" />
           </Form.Item>
           <Form.Item

@@ -13,7 +13,7 @@ import { DataTable } from '../../components/DataTable';
 import { FormDialog } from '../../components/FormDialog';
 import { Name } from '../../components/Name';
 import { SearchField } from '../../components/SearchField';
-import { nameRule } from '../../components/nameRules';
+import { nameRule, unusedRule } from '../../components/nameRules';
 import { plain } from '../../components/text';
 import { useConfirm } from '../../components/useConfirm';
 import { useTranslation } from '../../i18n';
@@ -116,6 +116,11 @@ interface Values {
   password: string;
 }
 
+async function isUsed(username: string) {
+  const { pageItems } = await listUsers({ username, search: 'accurate', pageNo: 1, pageSize: 1 });
+  return pageItems.some((one) => one.username === username);
+}
+
 function UserDialog({ user, onClose }: { user: User | null; onClose: () => void }) {
   const { t } = useTranslation();
   return (
@@ -132,7 +137,7 @@ function UserDialog({ user, onClose }: { user: User | null; onClose: () => void 
         <Form.Item
           name="username"
           label={t('User')}
-          rules={[{ required: true, whitespace: true }, nameRule('account', t)]}
+          rules={[{ required: true, whitespace: true }, nameRule('account', t), unusedRule(isUsed, t)]}
         >
           <Input autoFocus autoComplete="off" />
         </Form.Item>

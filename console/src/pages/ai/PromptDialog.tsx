@@ -1,9 +1,9 @@
 import { Alert, Checkbox, Form, Input } from 'antd';
 import { useRef } from 'react';
-import { changeStatus, draftPrompt, listAssets, type PromptDetail } from '../../api/assets';
+import { changeStatus, draftPrompt, listAssets, readAsset, type PromptDetail } from '../../api/assets';
 import { useScope } from '../../app/session';
 import { FormDialog } from '../../components/FormDialog';
-import { nameRule } from '../../components/nameRules';
+import { nameRule, unusedRule } from '../../components/nameRules';
 import { InNamespace } from '../../components/NamespaceTag';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
@@ -47,6 +47,12 @@ export function PromptDialog({ base, draft, onClose }: Props) {
       throw new Error(t('This prompt exists already. Edit it in the list.'));
     }
   };
+  // A draft with the same number is replaced, so only the other versions count.
+  const isVersionUsed = async (version: string) => {
+    if (!base) return false;
+    const { versions } = await readAsset({ kind: 'prompts', namespaceId, name: base.promptKey });
+    return versions.some((one) => one.version === version && one.status !== 'draft');
+  };
   const title = base
     ? t(isDraft ? 'Edit version {version}' : 'New version based on {version}', {
         version: plain(base.version),
@@ -83,7 +89,14 @@ export function PromptDialog({ base, draft, onClose }: Props) {
           readOnly={!!base}
           rules={base ? [] : [nameRule('prompt', t), { validator: requireNew }]}
         />
-        <Form.Item name="version" label={t('Version')} rules={[nameRule('version', t)]}>
+        <Form.Item
+          name="version"
+          label={t('Version')}
+          rules={[
+            nameRule('version', t),
+            unusedRule(isVersionUsed, t, 'This version already exists. Enter another version.'),
+          ]}
+        >
           <Input placeholder={t('The next number')} />
         </Form.Item>
       </div>

@@ -1,8 +1,9 @@
 import { Checkbox, Form, Input } from 'antd';
-import type { Kind } from '../../api/ai';
+import { listEntries, type Kind } from '../../api/ai';
+import { listVersions } from '../../api/aiEditing';
 import { useScope } from '../../app/session';
 import { FormDialog } from '../../components/FormDialog';
-import { nameRule } from '../../components/nameRules';
+import { nameRule, unusedRule } from '../../components/nameRules';
 import { InNamespace } from '../../components/NamespaceTag';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
@@ -30,6 +31,13 @@ export function VersionDialog({ kind, base, latest = '', onClose }: Props) {
   const isEdit = base !== undefined && !isCopy;
   const initial = kind === 'mcp' ? serverValues(document, isCopy) : agentValues(document);
   const serviceRule = nameRule('service', t);
+  const isNameUsed = async (name: string) => {
+    if (base) return false;
+    const { pageItems } = await listEntries(kind, { namespaceId, name, pageNo: 1, pageSize: 500 });
+    return pageItems.some((one) => one.name === name);
+  };
+  const isVersionUsed = async (version: string) =>
+    base?.isCopy === true && (await listVersions(base.key)).includes(version);
   const newTitle = kind === 'mcp' ? t('New MCP server') : t('New agent');
   const editTitle = t(isCopy ? 'New version based on {version}' : 'Edit version {version}', {
     version: plain(initial.version),
@@ -50,10 +58,19 @@ export function VersionDialog({ kind, base, latest = '', onClose }: Props) {
           label={t('Name')}
           autoFocus={!base}
           readOnly={!!base}
-          // The name of an MCP server becomes the name of the service for its own endpoints.
-          rules={[(form) => (form.getFieldValue('source') === 'address' ? serviceRule : {})]}
+          rules={[
+            // The name of an MCP server becomes the name of the service for its own endpoints.
+            (form) => (form.getFieldValue('source') === 'address' ? serviceRule : {}),
+            unusedRule(isNameUsed, t),
+          ]}
         />
-        <RequiredText name="version" label={t('Version')} autoFocus={isCopy} readOnly={isEdit} />
+        <RequiredText
+          name="version"
+          label={t('Version')}
+          autoFocus={isCopy}
+          readOnly={isEdit}
+          rules={[unusedRule(isVersionUsed, t, 'This version already exists. Enter another version.')]}
+        />
       </div>
       {base && (isCopy || initial.version !== latest) && (
         <Form.Item

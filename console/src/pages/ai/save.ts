@@ -38,7 +38,7 @@ export async function save({ kind, namespaceId, base }: Target, typed: Values, t
 async function refuseOverwrite({ key, document, isCopy }: Base, version: string, t: Translate) {
   if (isCopy) {
     if (!(await listVersions(key)).includes(version)) return;
-    throw new Error(t('Version {version} already exists. Enter another version.', { version }));
+    throw new Error(t('This version already exists. Enter another version.'));
   }
   const current = await readVersion(key, text(document['version']));
   if (toJson(storedFields(current)) === toJson(storedFields(document))) return;

@@ -42,7 +42,7 @@ export function LinkCard({ link, onEdit, onRemove }: Props) {
         )}
         {link.state !== 'unknown' && <Unconfirmed stale={link.stale} />}
         <Facts link={link} />
-        {link.state !== 'unknown' && <ProblemList list={link} link={link.name} />}
+        {link.state !== 'unknown' && <ProblemList list={link} link={link} />}
         {isCurrent(link) && (
           // A checklist belongs to one server and one selection.
           <Checklist key={JSON.stringify([link.to, link.namespaces, link.services])} link={link} />

@@ -80,6 +80,7 @@ export function LinkDialog({ old, onClose }: { old: LinkOptions | null; onClose:
           initialValues={valuesOf(old)}
           scrollToFirstError={{ block: 'center', focus: true }}
           onFinish={submit}
+          onFinishFailed={back}
         >
           <LinkFields old={old} />
         </Form>

@@ -1,8 +1,8 @@
 import { Alert, Checkbox, Col, Collapse, Form, Input, InputNumber, Row, Select } from 'antd';
-import type { Direction, LinkOptions } from '../../api/links';
+import { listLinks, type Direction, type LinkOptions } from '../../api/links';
 import { useScope } from '../../app/session';
 import { labelOf } from '../../app/useAddressScope';
-import { nameRule } from '../../components/nameRules';
+import { listedBy, nameRule, unusedRule } from '../../components/nameRules';
 import { SEPARATORS } from '../../components/text';
 import { useTranslation, type Text } from '../../i18n';
 import { DIRECTIONS } from './labels';
@@ -39,7 +39,11 @@ export function LinkFields({ old }: Props) {
             <Form.Item
               name="name"
               label={t('Name')}
-              rules={[{ required: true, whitespace: true }, nameRule('link', t)]}
+              rules={[
+                { required: true, whitespace: true },
+                nameRule('link', t),
+                unusedRule(listedBy(listLinks), t),
+              ]}
               extra={t('Copies show this name as their origin.')}
             >
               <Input autoFocus autoComplete="off" placeholder="old" maxLength={32} />

@@ -1,9 +1,10 @@
 import { Button, Table } from 'antd';
-import { overwrite, type Problem, type Problems } from '../../api/links';
+import type { LinkOptions, Problem, Problems } from '../../api/links';
 import { plain } from '../../components/text';
-import { useConfirm } from '../../components/useConfirm';
 import { useTranslation, type Text } from '../../i18n';
 import { NameList } from './NameList';
+import { OverwriteButton } from './OverwriteButton';
+import { useOverwrite } from './useOverwrite';
 
 /** Replaces the server's reasons that name a command or a flag, by the code of the problem. */
 const REASONS: Record<string, Text> = {
@@ -21,6 +22,10 @@ const REASONS: Record<string, Text> = {
     'The namespace is protected in this cluster. In "More options" of the link, set "User in this cluster". That user needs an exempt role, and the right to write to all namespaces of the link.',
   secret:
     'This cluster stores it encrypted, but the other side may store it unencrypted. You can allow the copy in "More options" of the link.',
+  'details-differ':
+    'the content is equal, but the type, the description or the tags differ. To copy them too, click "Overwrite"',
+  'login-outdated':
+    'the other side no longer accepts the saved login. The link works only until it must log in again. Click "Edit", and enter the password of this user',
 };
 
 /** What overwriting does, by the code of the problem. */
@@ -41,21 +46,22 @@ const NOTES: Record<string, Text> = {
 /** Groups problems by a text, and keeps their order. */
 function groupBy(problems: Problem[], textOf: (problem: Problem) => string) {
   return [...new Set(problems.map(textOf))].map((text) => {
-    const names = problems.filter((one) => textOf(one) === text).map((one) => one.item);
-    return { text, list: { names, count: names.length } };
+    const group = problems.filter((one) => textOf(one) === text);
+    const names = group.map((one) => one.item);
+    return { text, list: { names, count: names.length }, canOverwrite: group[0]?.canOverwrite };
   });
 }
 
 interface Props {
   list: Problems;
-  /** The name of the link. A preview has no link yet, so it offers no overwriting. */
-  link?: string;
+  /** A preview has no link yet, so it offers no overwriting. */
+  link?: LinkOptions;
 }
 
 /** Shows what a link does not copy, with the reasons. */
 export function ProblemList({ list: { problems, problemCount }, link }: Props) {
   const { t } = useTranslation();
-  const confirm = useConfirm('server');
+  const overwrite = useOverwrite();
   const reasonOf = (one: Problem) => {
     const own = REASONS[one.code];
     return own ? t(own) : plain(t.field(one, 'reason'));
@@ -67,36 +73,27 @@ export function ProblemList({ list: { problems, problemCount }, link }: Props) {
   const resolvable = urgent.filter((one) => one.canOverwrite);
   const unlisted = problemCount - urgent.length;
 
-  const ask = (name: string, title: string, chosen: Problem[], includesUnlisted: boolean) =>
-    confirm({
+  const ask = ({ name }: LinkOptions, title: string, chosen: Problem[], includesUnlisted: boolean) =>
+    overwrite(
+      name,
+      // Sending the names protects a conflict that has appeared since the dialog was opened.
+      includesUnlisted ? ['*'] : chosen.map((one) => one.item),
       title,
-      effect: (
-        <div className="remarks">
-          {groupBy(chosen, (one) => {
-            const effect = EFFECTS[one.code];
-            return effect ? t(effect) : reasonOf(one);
-          }).map(({ text, list }) => (
-            <div key={text} className="gap-below">
-              {text}
-              {chosen.length > 1 && <NameList list={list} />}
-            </div>
-          ))}
-          {includesUnlisted && (
-            <p className="problem">{t('The link also overwrites the conflicts that are not listed here.')}</p>
-          )}
-        </div>
-      ),
-      button: 'Overwrite',
-      done: 'The link has started to overwrite',
-      change: async () => {
-        // Sending the names protects a conflict that has appeared since the dialog was opened.
-        const items = includesUnlisted ? ['*'] : chosen.map((one) => one.item);
-        const { configurations } = await overwrite(name, items);
-        if (configurations.length === 0) {
-          throw new Error(t('Nothing was overwritten, because the link no longer reports this conflict.'));
-        }
-      },
-    });
+      <div className="remarks">
+        {groupBy(chosen, (one) => {
+          const effect = EFFECTS[one.code];
+          return effect ? t(effect) : reasonOf(one);
+        }).map(({ text, list }) => (
+          <div key={text} className="gap-below">
+            {text}
+            {chosen.length > 1 && <NameList list={list} />}
+          </div>
+        ))}
+        {includesUnlisted && (
+          <p className="problem">{t('The link also overwrites the conflicts that are not listed here.')}</p>
+        )}
+      </div>,
+    );
 
   return (
     <>
@@ -147,18 +144,19 @@ export function ProblemList({ list: { problems, problemCount }, link }: Props) {
               },
             ]}
           />
-          {link === undefined && resolvable.length > 0 && (
-            <p className="note">{t('The button "Overwrite" appears after the link has started.')}</p>
-          )}
           {unlisted > 0 && <p className="note">{t('and {count} more', { count: unlisted })}</p>}
         </>
       )}
-      {groupBy(harmless, headingOf).map(({ text, list }) => (
+      {groupBy(harmless, headingOf).map(({ text, list, canOverwrite }) => (
         <div key={text} className="gap-above">
           {text}
           <NameList list={list} />
+          {link && canOverwrite && <OverwriteButton link={link} names={list.names} />}
         </div>
       ))}
+      {link === undefined && problems.some((one) => one.canOverwrite) && (
+        <p className="note">{t('The button "Overwrite" appears after the link has started.')}</p>
+      )}
     </>
   );
 }

@@ -67,11 +67,7 @@ function formOf(values: Values): LinkValues {
     grpcOffset: values.grpcOffset ?? STANDARD.grpcOffset,
     grpcTls: values.grpcTls,
     namespaces: values.namespaces.join(','),
-    services: values.services
-      .split(/[,\uff0c]/)
-      .map((pattern) => pattern.trim())
-      .filter((pattern) => pattern !== '')
-      .join(','),
+    services: itemsIn(values.services).join(','),
     instances: upper(values.instances),
     fallback: values.fallback,
     graceSeconds: values.graceSeconds ?? STANDARD.graceSeconds,

@@ -1,10 +1,10 @@
 import { Form, Input, InputNumber, Switch } from 'antd';
-import { createService, updateService } from '../../api/services';
+import { createService, listServices, updateService } from '../../api/services';
 import type { ServiceDetail } from '../../api/types';
 import { useScope } from '../../app/session';
 import { FormDialog } from '../../components/FormDialog';
 import { fromRows, MetadataEditor, toRows, type Row } from '../../components/Metadata';
-import { nameRule } from '../../components/nameRules';
+import { nameRule, unusedRule } from '../../components/nameRules';
 import { InNamespace } from '../../components/NamespaceTag';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
@@ -27,6 +27,10 @@ interface Props {
 export function ServiceDialog({ service, onClose }: Props) {
   const { t } = useTranslation();
   const { namespaceId } = useScope();
+  const isUsedIn = (groupName: string) => async (name: string) => {
+    const { pageItems } = await listServices({ namespaceId, name, pageNo: 1, pageSize: 500 });
+    return pageItems.some((one) => one.serviceName === name && one.groupName === groupName);
+  };
   const change = ({ protectThreshold, metadata, ephemeral, ...names }: Values) => {
     const settings = {
       protectThreshold,
@@ -61,7 +65,15 @@ export function ServiceDialog({ service, onClose }: Props) {
     >
       {!service && (
         <>
-          <Form.Item name="serviceName" label={t('Service')} rules={[{ required: true }, nameRule('service', t)]}>
+          <Form.Item
+            name="serviceName"
+            label={t('Service')}
+            rules={[
+              { required: true },
+              nameRule('service', t),
+              (form) => unusedRule(isUsedIn(form.getFieldValue('groupName') as string), t),
+            ]}
+          >
             <Input autoFocus />
           </Form.Item>
           <Form.Item name="groupName" label={t('Group')} rules={[{ required: true }, nameRule('serviceGroup', t)]}>

@@ -2,6 +2,7 @@ import { Checkbox, Col, Form, Input, Row, Select } from 'antd';
 import {
   addWebhook,
   changeWebhook,
+  listWebhooks,
   type EventKind,
   type Format,
   type MessageLanguage,
@@ -10,7 +11,7 @@ import {
 import { useScope } from '../../app/session';
 import { labelOf } from '../../app/useAddressScope';
 import { FormDialog } from '../../components/FormDialog';
-import { nameRule } from '../../components/nameRules';
+import { listedBy, nameRule, unusedRule } from '../../components/nameRules';
 import { plain } from '../../components/text';
 import { catalogueOf, useTranslation } from '../../i18n';
 import { EVENTS, FORMATS } from './labels';
@@ -65,7 +66,11 @@ export function WebhookDialog({ old, onClose }: { old: Webhook | null; onClose: 
             <Form.Item
               name="name"
               label={t('Name')}
-              rules={[{ required: true, whitespace: true }, nameRule('webhook', t)]}
+              rules={[
+                { required: true, whitespace: true },
+                nameRule('webhook', t),
+                unusedRule(listedBy(listWebhooks), t),
+              ]}
             >
               <Input autoFocus autoComplete="off" />
             </Form.Item>
