@@ -81,6 +81,14 @@ test('a name that is in use is marked at its field, and nothing is sent', async 
   }
   expect(posts).toEqual([]);
   await data('DELETE', 'v3/console/ops/webhook', { name });
+
+  // The name of a service is free in another group.
+  await page.goto(`${url}#/services?namespaceId=${namespaceId}`);
+  await page.getByRole('button', { name: 'New service' }).click();
+  await dialog(page).getByLabel('Service', { exact: true }).fill(name);
+  await dialog(page).getByLabel('Group').fill('other');
+  await page.keyboard.press('Enter');
+  await page.getByRole('row', { name: /used.*other/ }).waitFor();
 });
 
 test('an MCP server with a fixed address refuses a Chinese name at its field', async () => {
