@@ -55,7 +55,8 @@ final class LocalTimesTest {
     @Test
     void keepsNamesThatContainATime() {
         String text =
-                "g/2026-01-31T20:00:00Z dump-2026-01-31T20:00:00Z 2026-01-31T20:00:00Z.yaml 2026-13-31T20:00:00Z";
+                "g/2026-01-31T20:00:00Z dump-2026-01-31T20:00:00Z 2026-01-31T20:00:00Z.yaml"
+                        + " 2026-13-31T20:00:00Z";
         assertThat(Words.withLocalTimes(text)).isEqualTo(text);
     }
 
