@@ -100,15 +100,15 @@ test('an administrator previews and adds a link, and resolves its conflicts', as
   await answer(page, 'Back');
   await services.clear();
   await answer(page, 'Preview');
-  await answer(page, 'Start the link');
+  await dialog(page).getByRole('button', { name: 'Start the link' }).dblclick();
   await page.getByText('2 copied from the other side, 1 copied to the other side').waitFor();
+  expect(await page.locator('main').innerText()).not.toContain('pharos link');
   await button(page, 'Check the move').click();
   await page.getByText('2 services still have instances at old').waitFor();
   await page.getByText(MARKUP).waitFor();
   await screenshots(page, 'links');
   expect(await findBarriers(page, 'main')).toEqual([]);
   expect(await data('GET', 'v3/console/ops/link', {})).toMatchObject([{ graceSeconds: 600 }]);
-  expect(await page.locator('main').innerText()).not.toContain('pharos link');
 
   const conflict = page.getByRole('row', { name: /a\.txt/ });
   await conflict.getByText('click "Overwrite"').waitFor();
@@ -130,19 +130,15 @@ test('an administrator previews and adds a link, and resolves its conflicts', as
   await errorAt(page, 'Name', 'is already in use');
 });
 
-test('a note and the checklist offer a button for a different description', async () => {
+test('a note offers a button for a different description', async () => {
   await there('POST', 'v3/console/cs/config', { ...config('d.txt'), content: 'same', desc: 'theirs' });
   await expect.poll(() => read(config('d.txt')), WAIT).toMatchObject({ desc: 'theirs' });
   await publish(config('d.txt'), { content: 'same', desc: 'ours' });
   const page = await open('links');
-  await button(page, 'Check the move').click();
-  const step = page.locator('.move-step', { hasText: 'd.txt' });
-  await step.getByText('click "Overwrite"').waitFor();
   await page.getByText('To copy them too, click "Overwrite"').waitFor();
-  expect(await button(page, 'Overwrite').count()).toBe(2);
   expect(await page.locator('main').innerText()).not.toContain('pharos link');
   await screenshots(page, 'link-details');
-  await step.getByRole('button').click();
+  await button(page, 'Overwrite').click();
   await dialog(page).getByText('replaces the version of this cluster').waitFor();
   await answer(page, 'Overwrite');
   await expect.poll(() => read(config('d.txt')), WAIT).toMatchObject({ desc: 'theirs' });

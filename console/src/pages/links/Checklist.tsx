@@ -7,7 +7,6 @@ import { Time } from '../../components/Time';
 import { useTranslation } from '../../i18n';
 import { STEP_STATES } from './labels';
 import { NameList } from './NameList';
-import { OverwriteButton } from './OverwriteButton';
 
 /** Shows what is left to do before the other side can be switched off. */
 export function Checklist({ link }: { link: LinkOptions & LinkStatus }) {
@@ -37,7 +36,7 @@ export function Checklist({ link }: { link: LinkOptions & LinkStatus }) {
         {check.isSuccess && !found?.checklist.length && (
           <div className="problem">{t('The link cannot ask the other side now. Try again in a moment.')}</div>
         )}
-        {found?.checklist.map((step) => <Step key={step.topic} link={link} step={step} />)}
+        {found?.checklist.map((step) => <Step key={step.topic} step={step} />)}
       </div>
       {check.isSuccess && (
         <div className="note">
@@ -61,11 +60,9 @@ export function Checklist({ link }: { link: LinkOptions & LinkStatus }) {
   );
 }
 
-function Step({ link, step }: { link: LinkOptions; step: MoveStep }) {
+function Step({ step }: { step: MoveStep }) {
   const { t } = useTranslation();
   const { text, color } = STEP_STATES[step.state];
-  // The other steps need `pharos migrate`, for which the console has no button.
-  const hasButton = step.command.startsWith('pharos link overwrite ');
   return (
     <div className="move-step">
       <span>
@@ -73,17 +70,9 @@ function Step({ link, step }: { link: LinkOptions; step: MoveStep }) {
       </span>
       <div>
         <b>{t.field(step, 'title')}</b>
-        <div>
-          {hasButton
-            ? t(
-                '{count} {count:configuration has|configurations have} a different content, type, description or tags on the other side. Make both sides equal, or click "Overwrite".',
-                { count: step.count },
-              )
-            : plain(t.field(step, 'text'))}
-        </div>
+        <div>{plain(t.field(step, 'text'))}</div>
         <NameList list={step} />
-        {hasButton && <OverwriteButton link={link} names={step.names} />}
-        {!hasButton && step.command !== '' && <code>{plain(step.command)}</code>}
+        {step.command !== '' && <code>{plain(step.command)}</code>}
       </div>
     </div>
   );

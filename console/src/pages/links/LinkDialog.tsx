@@ -80,7 +80,8 @@ export function LinkDialog({ old, onClose }: { old: LinkOptions | null; onClose:
           initialValues={valuesOf(old)}
           scrollToFirstError={{ block: 'center', focus: true }}
           onFinish={submit}
-          onFinishFailed={back}
+          // A second click cancels the first validation, which then fails without errors.
+          onFinishFailed={({ errorFields }) => errorFields.length > 0 && back()}
         >
           <LinkFields old={old} />
         </Form>

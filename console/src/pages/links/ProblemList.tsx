@@ -24,8 +24,6 @@ const REASONS: Record<string, Text> = {
     'This cluster stores it encrypted, but the other side may store it unencrypted. You can allow the copy in "More options" of the link.',
   'details-differ':
     'the content is equal, but the type, the description or the tags differ. To copy them too, click "Overwrite"',
-  'login-outdated':
-    'the other side no longer accepts the saved login. The link works only until it must log in again. Click "Edit", and enter the password of this user',
 };
 
 /** What overwriting does, by the code of the problem. */

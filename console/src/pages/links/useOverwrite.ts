@@ -3,7 +3,7 @@ import { overwrite } from '../../api/links';
 import { useConfirm } from '../../components/useConfirm';
 import { useTranslation } from '../../i18n';
 
-/** Returns a function that asks, and then lets a link overwrite configurations. */
+/** Returns a function that asks for confirmation, and then tells a link to overwrite configurations. */
 export function useOverwrite() {
   const { t } = useTranslation();
   const confirm = useConfirm('server');
