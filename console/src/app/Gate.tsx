@@ -128,7 +128,7 @@ export function Gate() {
 function Inside({ rights, changeToken }: { rights: Rights; changeToken: (token: string) => void }) {
   const queries = useQueryClient();
   const lastRights = useRef(rights);
-  // What a user may read depends on the rights, so new rights reload the page's data.
+  // Reload all data when the rights change, because they decide what the user may read.
   useEffect(() => {
     if (lastRights.current !== rights) void queries.invalidateQueries();
     lastRights.current = rights;

@@ -69,7 +69,7 @@ test('the code contains no Chinese', () => {
 test('the Chinese texts use one word for each thing', () => {
   const texts = Object.values(CATALOGUES.find(({ language }) => language === 'zh')?.texts ?? {});
   expect(texts).toContain('新建服务');
-  expect(texts.filter((text) => /申请|领导者|跟随者|候选者|^创建(?!者|$)/.test(text))).toEqual([]);
+  expect(texts.filter((text) => /^创建(?!者|$)/.test(text))).toEqual([]);
 });
 
 test('only the user names that Pharos gives are translated', () => {

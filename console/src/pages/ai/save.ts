@@ -34,7 +34,10 @@ export async function save({ kind, namespaceId, base }: Target, typed: Values, t
   return putVersion(base.key, form, values.makeLatest ?? false);
 }
 
-/** Checks for a conflict just before the write, because the API has no conditional update. */
+/**
+ * Checks for a conflict just before the write, because the API has no conditional update. The rule
+ * of the form is not enough, because it accepts the version if its lookup fails.
+ */
 async function refuseOverwrite({ key, document, isCopy }: Base, version: string, t: Translate) {
   if (isCopy) {
     if (!(await listVersions(key)).includes(version)) return;

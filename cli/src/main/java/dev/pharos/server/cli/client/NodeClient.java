@@ -376,7 +376,8 @@ public final class NodeClient {
 
     public PhrasedException refused(Response response) {
         boolean isDenied = response.status() == HttpURLConnection.HTTP_FORBIDDEN;
-        // A denial can say when a token expired. Other refusals quote the user's input unchanged.
+        // Convert times only for status 403, which can name the expiry of a token. Other errors may
+        // quote the user's input, which must stay unchanged.
         Phrase reason = isDenied ? response.reason().map(Words::withLocalTimes) : response.reason();
         Phrase message =
                 new Phrase("{node} answers {status}: {reason}")

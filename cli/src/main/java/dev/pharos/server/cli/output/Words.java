@@ -16,7 +16,7 @@ public final class Words {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
-    /** Matches only whole words, because a time can also be a part of a configuration's name. */
+    /** Matches a time only if it stands alone, so that a name that contains a time is kept. */
     private static final Pattern ISO_TIME =
             Pattern.compile("(?<![\\w./:-])[\\d-]{10}T[\\d:.]+(Z|[+-][\\d:]{5})(?![\\w/-]|\\.\\w)");
 

@@ -157,8 +157,8 @@ public final class AssetService {
     }
 
     /**
-     * Returns the result of a search for a version. A node that may lack recent changes does not
-     * report "not found", because clients take that answer for a deletion.
+     * Returns the version that {@code search} finds, or throws "not found". A node that may lack
+     * recent changes reports that cause instead, because clients treat "not found" as a deletion.
      */
     private <T> T require(AssetName name, Selector selector, Supplier<Optional<T>> search) {
         return versions.configs()

@@ -166,8 +166,8 @@ public final class ConfigService {
     }
 
     /**
-     * Runs a search in the contents of configurations. If the search finds nothing and this node
-     * may lack recent changes, the method throws a {@code FaultException}.
+     * Runs a search that reads configurations. Throws a {@code FaultException} if this node is
+     * still catching up, or if the search finds nothing and this node may lack recent changes.
      */
     public <T> Optional<T> findConclusively(Supplier<Optional<T>> search) {
         return stateMachine.findConclusively(search);
