@@ -358,8 +358,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns the registrations of all clients. Clients are ordered by the time of their first
-     * registration.
+     * Returns the visible registrations of all clients. Clients are ordered by the time of their
+     * first registration.
      */
     public List<PublishedService> published() {
         List<PublishedService> published = new ArrayList<>();
@@ -367,6 +367,7 @@ public final class EphemeralServices {
             ClientId client = entry.getKey();
             for (ServiceName name : entry.getValue()) {
                 find(name, client)
+                        .filter(one -> !one.hidden)
                         .map(
                                 one ->
                                         new PublishedService(

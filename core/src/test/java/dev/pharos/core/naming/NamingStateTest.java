@@ -169,6 +169,19 @@ final class NamingStateTest {
     }
 
     @Test
+    void doesNotListTheClientOfAHiddenRegistration() {
+        register(ONE, 0);
+        register(TWO, 0);
+        EphemeralServices ephemeral = state.ephemeral();
+        var hidden = new NamingState.RegistrationStatus(true, true, false, false);
+
+        ephemeral.adoptRemote(
+                ORDERS, ephemeral.findRegistration(ORDERS, address(ONE)).orElseThrow(), hidden, 0);
+
+        assertThat(ephemeral.published()).map(one -> one.client()).containsExactly(address(TWO));
+    }
+
+    @Test
     void needsNoHeartbeatsFromConnections() {
         apply(new Register(ORDERS, CONNECTION, List.of(ONE), false, 0));
         apply(new Sweep(1_000_000));
