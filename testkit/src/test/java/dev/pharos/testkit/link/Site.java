@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +29,10 @@ import java.util.stream.Stream;
  * Pharos, a Nacos or an r-nacos.
  */
 final class Site implements AutoCloseable {
+    /** Matches the refusals during an election, and in the moment after the election. */
+    private static final Pattern ELECTION =
+            Pattern.compile("503: (no leader|.*catching up with the leader)");
+
     static final String GROUP = "DEFAULT_GROUP";
     private static final String INSTANCE = "/v1/ns/instance";
     private static final String CONFIGS = "/v1/cs/configs";
@@ -244,7 +249,7 @@ final class Site implements AutoCloseable {
     String linkOk(String... words) {
         Cli.Result result =
                 await().pollDelay(Duration.ZERO)
-                        .until(() -> link(words), one -> !one.text().contains("503: no leader"));
+                        .until(() -> link(words), one -> !ELECTION.matcher(one.text()).find());
         // During an election, the audit entry can come later than the response.
         boolean isDone = result.status() == 0 || result.text().contains("the change was made");
         assertThat(isDone).as(result.text()).isTrue();
