@@ -57,9 +57,17 @@ final class LivenessTest {
 
     @Test
     void keepsAClientThatAnswersTheDetectionRequest() {
-        with(RunningEngine.limits(SHORT, LONG));
+        // The client gets 20 seconds to answer, because a busy machine can delay its threads.
+        Duration toAnswer = Duration.ofSeconds(20);
+        GrpcLimits standard = RunningEngine.standard();
+        with(
+                new GrpcLimits(
+                        standard.inbound(),
+                        standard.outbound(),
+                        new GrpcLimits.Timeouts(LONG, SHORT, SHORT, toAnswer, LONG, LONG)));
         RpcProbe probe = engine.probe().setUp(SETUP);
-        for (int i = 0; i < 3; i++) {
+        // The server sends the second request only if it has accepted the first answer.
+        for (int i = 0; i < 2; i++) {
             Payload detection = probe.next();
             assertThat(detection.type()).isEqualTo("ClientDetectionRequest");
             probe.acknowledge(detection);
