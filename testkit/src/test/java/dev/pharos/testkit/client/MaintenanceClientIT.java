@@ -45,7 +45,9 @@ final class MaintenanceClientIT {
      * Raises the election timeout. Other tests can stall a node for longer than the default
      * timeout, and the election that follows would refuse a write.
      */
-    private static final String[] PATIENT = {"--set", "pharos.raft.election-timeout=2s"};
+    private static final String[] LONG_ELECTION_TIMEOUT = {
+        "--set", "pharos.raft.election-timeout=2s"
+    };
 
     @Test
     void restartsTheLeaderBehindNginx() throws IOException {
@@ -72,7 +74,7 @@ final class MaintenanceClientIT {
     @Test
     void keepsClientsThatKnowOnlyTheDrainedNode() throws IOException {
         Path folder = FOLDER.resolve("single");
-        try (NodeCluster cluster = NodeCluster.start(folder, 3, PATIENT)) {
+        try (NodeCluster cluster = NodeCluster.start(folder, 3, LONG_ELECTION_TIMEOUT)) {
             NodeProcess node = cluster.awaitLeader();
             run(
                     node.address(),
@@ -92,7 +94,8 @@ final class MaintenanceClientIT {
     void movesClientsToANodeOfTheLastRelease() throws Exception {
         Path folder = FOLDER.resolve("mixed");
         try (NodeCluster cluster =
-                NodeCluster.startFrom(EarlierRelease.LAST.build(), folder, 3, PATIENT)) {
+                NodeCluster.startFrom(
+                        EarlierRelease.LAST.build(), folder, 3, LONG_ELECTION_TIMEOUT)) {
             NodeProcess upgraded = cluster.nodes().getFirst();
             NodeProcess earlier = cluster.nodes().getLast();
             upgraded.stop();
@@ -150,7 +153,7 @@ final class MaintenanceClientIT {
             throws IOException {
         assumeThat(kind.isInstalled()).as("%s is installed", kind).isTrue();
         Path folder = FOLDER.resolve(name);
-        try (NodeCluster cluster = NodeCluster.start(folder, 3, PATIENT);
+        try (NodeCluster cluster = NodeCluster.start(folder, 3, LONG_ELECTION_TIMEOUT);
                 ShippedProxy proxy =
                         new ShippedProxy(kind, folder.resolve("proxy"), cluster.nodes())) {
             for (NodeProcess node : cluster.nodes()) {
