@@ -39,8 +39,12 @@ public record FeatureLevel(int number, Phrase features) {
     public static final FeatureLevel CODED_TEXTS =
             new FeatureLevel(5, new Phrase("translations of stored texts"));
 
+    /** Nodes tell each other about their silent clients. */
+    public static final FeatureLevel SILENCE_REPORTS =
+            new FeatureLevel(6, new Phrase("reports about silent clients"));
+
     /** The level of this release. */
-    public static final FeatureLevel CURRENT = CODED_TEXTS;
+    public static final FeatureLevel CURRENT = SILENCE_REPORTS;
 
     /** Returns {@link #CODED_TEXTS} if the text is a code, and otherwise this level. */
     public FeatureLevel storing(String text) {

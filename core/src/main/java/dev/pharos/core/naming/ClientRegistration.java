@@ -1,37 +1,24 @@
 package dev.pharos.core.naming;
 
+import dev.pharos.core.contact.Endpoint;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.naming.NamingState.Registrations.Registration;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The instances that one client has registered for one service. This class is mutable, and is used
  * only inside a {@link NamingState}.
  *
- * <p>Times are in milliseconds, on the same clock as {@link EphemeralCommand#atMillis}. The field
- * {@code order} is the sequence number of the registration. If two clients have registered the same
- * address, the newer registration is visible.
+ * <p>The field {@code order} is the sequence number of the registration. If two clients have
+ * registered the same address, the newer registration is visible.
  */
 final class ClientRegistration {
-    /** A time that is earlier than the time of any command. */
-    static final long NEVER = GracePeriod.NEVER;
 
     final boolean sendsHeartbeats;
     final long order;
+    final ClientContact contact;
     List<Instance> instances;
-    long lastHeardMillis;
-
-    /**
-     * Whether this node is unsure that the client is still alive, for example after a restart or
-     * while the client's node is unreachable. The registration is removed unless the client
-     * registers again or sends a heartbeat.
-     */
-    boolean unconfirmed;
-
-    /** Whether the client's connection ended while its node was still running. */
-    boolean disconnected;
 
     /** Whether the registration is stored but hidden from readers. */
     boolean hidden;
@@ -39,26 +26,14 @@ final class ClientRegistration {
     /** Whether this node is responsible for expiring the registration. */
     boolean owned = true;
 
-    /** The time of the last request that this node received directly from the client. */
-    long lastContactMillis = NEVER;
-
-    /** The time when the client reconnected and registered these instances again. */
-    long reconnectedMillis = NEVER;
-
-    /**
-     * The time until which the registration is kept after its connection has ended, so that the
-     * client can reconnect.
-     */
-    long keptUntilMillis = NEVER;
-
     private final HeartbeatPolicy policy;
 
     ClientRegistration(
-            List<Instance> instances, boolean sendsHeartbeats, long order, long heardMillis) {
+            List<Instance> instances, boolean sendsHeartbeats, long order, ClientContact contact) {
         this.instances = instances;
         this.sendsHeartbeats = sendsHeartbeats;
         this.order = order;
-        this.lastHeardMillis = heardMillis;
+        this.contact = contact;
         this.policy =
                 instances.isEmpty()
                         ? HeartbeatPolicy.DEFAULT
@@ -74,30 +49,36 @@ final class ClientRegistration {
         return sum;
     }
 
-    NamingState.Heartbeats heartbeats() {
-        return new NamingState.Heartbeats(
-                lastHeardMillis,
-                lastContactMillis == NEVER ? Optional.empty() : Optional.of(lastContactMillis));
-    }
-
     /** Returns a copy of this registration with the given instances. */
     ClientRegistration withInstances(List<Instance> others) {
-        ClientRegistration other =
-                new ClientRegistration(others, sendsHeartbeats, order, lastHeardMillis);
-        other.unconfirmed = unconfirmed;
-        other.disconnected = disconnected;
+        ClientRegistration other = new ClientRegistration(others, sendsHeartbeats, order, contact);
         other.hidden = hidden;
         other.owned = owned;
-        other.lastContactMillis = lastContactMillis;
         return other;
     }
 
     /**
-     * Returns whether the connection that made this registration has ended. Such a registration is
-     * replaced as soon as any client registers the same address.
+     * Returns whether the connection that made this registration has ended or is silent. Such a
+     * registration is replaced as soon as any client registers the same address.
      */
     boolean isOrphaned() {
-        return unconfirmed && !sendsHeartbeats;
+        return contact.loss != null && !sendsHeartbeats;
+    }
+
+    /** Returns whether the instances are visible, and are not unhealthy for lack of heartbeats. */
+    boolean isInService() {
+        return !hidden
+                && !instances.isEmpty()
+                && (!sendsHeartbeats || instances.getFirst().healthy());
+    }
+
+    /** Returns the endpoint of the first instance, which identifies the provider. */
+    Endpoint endpoint() {
+        return instances.getFirst().endpoint();
+    }
+
+    List<Instance.Address> addresses() {
+        return instances.stream().map(Instance::address).toList();
     }
 
     /** Returns whether both registrations look the same to readers. */
@@ -113,21 +94,15 @@ final class ClientRegistration {
      */
     boolean isAliveHere(ServiceState service, long nowMillis) {
         return sendsHeartbeats
-                && heartbeat(service).status(lastContactMillis, nowMillis)
+                && policy(service).status(contact.lastContactMillis, nowMillis)
                         == HeartbeatPolicy.Status.HEALTHY;
-    }
-
-    HeartbeatPolicy.Status status(ServiceState service, long nowMillis) {
-        return sendsHeartbeats
-                ? heartbeat(service).status(lastHeardMillis, nowMillis)
-                : HeartbeatPolicy.Status.HEALTHY;
     }
 
     /**
      * Returns the heartbeat interval and timeouts. They come from the instance's metadata,
      * including any metadata that an operator has set.
      */
-    private HeartbeatPolicy heartbeat(ServiceState service) {
+    HeartbeatPolicy policy(ServiceState service) {
         if (service.overrides.isEmpty() || instances.isEmpty()) {
             return policy;
         }

@@ -90,31 +90,26 @@ public sealed interface EphemeralCommand {
     record Renew(ServiceName service, ClientId client, long atMillis) implements EphemeralCommand {}
 
     /**
-     * Removes the instances of a client whose connection has ended. The work can be split into
-     * steps that each handle some of the client's services, in sorted order.
+     * Reports that the connection of a client has ended. The work can be split into steps that each
+     * handle some of the client's services, in sorted order.
      *
      * @param after the last service that the previous step handled, or empty for the first step
      * @param max the maximum number of services in this step
-     * @param moves whether the client was asked to move to another node. If so, its instances are
-     *     kept briefly, so that it can register them at the new node.
      */
     record Disconnect(
-            ClientId client, Optional<ServiceName> after, int max, boolean moves, long atMillis)
+            ClientId client, Optional<ServiceName> after, int max, ConnectionEnd end, long atMillis)
             implements EphemeralCommand {
-        /** Creates a command that removes the client from all services in one step. */
+        /** Creates a command for an orderly close, which handles all services in one step. */
         public Disconnect(ClientId client, long atMillis) {
-            this(client, false, atMillis);
+            this(client, ConnectionEnd.ORDERLY, atMillis);
         }
 
         /** Creates a command that handles all services of the client in one step. */
-        public Disconnect(ClientId client, boolean moves, long atMillis) {
-            this(client, Optional.empty(), Integer.MAX_VALUE, moves, atMillis);
+        public Disconnect(ClientId client, ConnectionEnd end, long atMillis) {
+            this(client, Optional.empty(), Integer.MAX_VALUE, end, atMillis);
         }
     }
 
-    /**
-     * Marks instances whose heartbeats have stopped as unhealthy, or removes them. Also removes
-     * services that have been empty for a long time.
-     */
+    /** Runs the {@link ExpiryCheck}. Also removes services that have been empty for a long time. */
     record Sweep(long atMillis) implements EphemeralCommand {}
 }

@@ -1,6 +1,10 @@
 package dev.pharos.core.naming;
 
 import dev.pharos.core.command.Outcome;
+import dev.pharos.core.contact.Loss;
+import dev.pharos.core.contact.LossCause;
+import dev.pharos.core.contact.LossCensus;
+import dev.pharos.core.contact.RetentionRule;
 import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
@@ -20,114 +24,52 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ephemeral instances of a {@link NamingState}, indexed by client and by service.
  *
- * <p>After this node restarts, it restores the instances from a snapshot, and their clients must
- * confirm them. An HTTP client confirms its instances with its next heartbeat. If no heartbeat
- * arrives, the instances expire after the usual timeout, counted from the restart. A gRPC client
- * opens a new connection and registers the same addresses again, which removes the instances of its
- * old connection.
- *
- * <p>Normally, instances are removed as soon as their connection ends. They are kept for a few more
- * seconds in two cases where the client is likely to come back: if the client had only just
- * reconnected, and if it was asked to move to another node.
+ * <p>If a connection ends without an orderly close, or its node fails, its registrations become
+ * <i>orphans</i>. An orphan is removed when a new connection registers the same address. Until
+ * then, {@link ExpiryCheck} decides how long the orphan stays listed.
  */
 public final class EphemeralServices {
-    /**
-     * How long instances are kept if a client reconnects and then quickly disconnects again. This
-     * can happen after a node fails. The time allows the Java client to register again, which it
-     * tries every 3 s.
-     */
-    private static final long RETURN_MILLIS = 6_000;
-
-    /**
-     * How long instances are kept for a client that was asked to move to another node. The move can
-     * take several attempts, because a proxy may route the client back to its old node.
-     */
-    private static final long MOVE_MILLIS = 10_000;
-
-    /**
-     * The maximum number of registrations that one check for expired instances may change. If more
-     * have expired, the check is split into steps, so that other commands can run between the
-     * steps.
-     */
-    private static final int CHANGES_MAX = 500;
 
     private final SizedMap<ServiceName, ServiceState> services;
     private final Set<ServiceName> changed;
     private final MemoryTotal total;
-    private final boolean removesExpired;
+    private final RetentionRule rule;
+    private final LossCensus census;
     private final Map<ClientId, TreeSet<ServiceName>> servicesByClient = new LinkedHashMap<>();
     private final OrphanedConnections orphans = new OrphanedConnections();
     private NamingState.RegistrationListener registrationListener = (_, _, _) -> {};
     private Predicate<ClientId> ownedClients = _ -> true;
     private long lastOrder;
-    private int sweptChanges;
-    private GracePeriod restartGrace = new GracePeriod(ClientRegistration.NEVER, 0);
+    private boolean hasUncheckedLoss;
+    private GracePeriod restartGrace = new GracePeriod(GracePeriod.NEVER, 0);
     private long restoredUntilMillis = Long.MIN_VALUE;
-    private long lastReturnMillis = ClientRegistration.NEVER;
-    private long silentUntilMillis = Long.MIN_VALUE;
+    private long lastReturnMillis = GracePeriod.NEVER;
 
-    /**
-     * An index of registrations by instance address. It contains only registrations that lost their
-     * connection when this node restarted or another node failed.
-     */
-    private static final class OrphanedConnections {
-        private final TreeMap<ServiceName, TreeMap<Instance.Address, TreeSet<ClientId>>> all =
-                new TreeMap<>();
+    /** The connections of any node that are marked as silent. */
+    private final Set<ClientId> silentConnections = new TreeSet<>();
 
-        boolean isEmpty() {
-            return all.isEmpty();
-        }
-
-        void add(ServiceName name, ClientId client, List<Instance> instances) {
-            var addresses = all.computeIfAbsent(name, _ -> new TreeMap<>());
-            for (Instance instance : instances) {
-                addresses.computeIfAbsent(instance.address(), _ -> new TreeSet<>()).add(client);
-            }
-        }
-
-        void remove(ServiceName name, ClientId client, List<Instance> instances) {
-            var addresses = all.get(name);
-            if (addresses == null) {
-                return;
-            }
-            for (Instance instance : instances) {
-                TreeSet<ClientId> there = addresses.get(instance.address());
-                if (there != null && there.remove(client) && there.isEmpty()) {
-                    addresses.remove(instance.address());
-                }
-            }
-            if (addresses.isEmpty()) {
-                all.remove(name);
-            }
-        }
-
-        List<ClientId> at(ServiceName name, List<Instance.Address> places) {
-            var addresses = all.getOrDefault(name, new TreeMap<>());
-            TreeSet<ClientId> clients = new TreeSet<>();
-            for (Instance.Address place : places) {
-                clients.addAll(addresses.getOrDefault(place, new TreeSet<>()));
-            }
-            return List.copyOf(clients);
-        }
-    }
+    /** The silent connections of this node that have lost a registration. */
+    private final Set<ClientId> replacedConnections = new TreeSet<>();
 
     EphemeralServices(
             SizedMap<ServiceName, ServiceState> services,
             Set<ServiceName> changed,
             MemoryTotal total,
-            boolean removesExpired) {
+            RetentionRule rule,
+            LossCensus census) {
         this.services = services;
         this.changed = changed;
         this.total = total;
-        this.removesExpired = removesExpired;
+        this.rule = rule;
+        this.census = census;
     }
 
     Outcome apply(EphemeralCommand command) {
@@ -145,7 +87,7 @@ public final class EphemeralServices {
                             .limit(disconnect.max())
                             .toList()
                             .forEach(name -> endConnection(disconnect, name));
-            case Sweep sweep -> sweep(sweep.atMillis());
+            case Sweep _ -> hasUncheckedLoss = false;
         }
         return Outcome.DONE;
     }
@@ -164,15 +106,6 @@ public final class EphemeralServices {
                 .filter(service -> !service.ephemeral.isEmpty())
                 .map(service -> new ServiceRegistrations(service.name, service.registrations()))
                 .toList();
-    }
-
-    private ClientRegistration of(Registration registration, long heardMillis) {
-        lastOrder = Math.max(lastOrder, registration.order());
-        return new ClientRegistration(
-                registration.instances(),
-                registration.sendsHeartbeats(),
-                registration.order(),
-                heardMillis);
     }
 
     /** Sets the listener that is notified when a command changes ephemeral instances. */
@@ -202,7 +135,16 @@ public final class EphemeralServices {
     /** Starts the grace period during which registrations from before the restart are kept. */
     public void keepRestored(GracePeriod grace) {
         restartGrace = grace;
-        restoredUntilMillis = grace.endMillis(ClientRegistration.NEVER);
+        restoredUntilMillis = grace.endMillis(GracePeriod.NEVER);
+    }
+
+    long restartGraceEndMillis() {
+        return restoredUntilMillis;
+    }
+
+    /** Returns whether a client was lost since the last expiry check, and needs a quick verdict. */
+    boolean hasUncheckedLoss() {
+        return hasUncheckedLoss;
     }
 
     /**
@@ -210,7 +152,7 @@ public final class EphemeralServices {
      * still reconnecting.
      */
     public boolean isRestartGraceProlonged(long nowMillis) {
-        return nowMillis >= restartGrace.endMillis(ClientRegistration.NEVER)
+        return nowMillis >= restartGrace.endMillis(GracePeriod.NEVER)
                 && nowMillis < restoredUntilMillis
                 && !orphans.isEmpty();
     }
@@ -229,22 +171,17 @@ public final class EphemeralServices {
      * all dead instances listed forever.
      */
     private void noteReturn(ServiceState service, List<Instance> instances, long atMillis) {
-        if (orphansAt(service, instances).allMatch(orphan -> orphan.disconnected)) {
+        if (orphansAt(service, instances)
+                .noneMatch(
+                        orphan ->
+                                orphan.contact.loss != null
+                                        && orphan.contact.loss.cause().isNodeFailure())) {
             return;
         }
         lastReturnMillis = Math.max(lastReturnMillis, atMillis);
         if (atMillis < restoredUntilMillis) {
             restoredUntilMillis = restartGrace.endMillis(lastReturnMillis);
         }
-    }
-
-    /**
-     * Until {@code endMillis}, an instance without heartbeats is only marked as unhealthy, and is
-     * not removed. Used after a network partition, when other nodes may still report heartbeats for
-     * the instance. The time uses the same clock as {@link EphemeralCommand#atMillis}.
-     */
-    public void keepSilentUntil(long endMillis) {
-        silentUntilMillis = endMillis;
     }
 
     /** Returns the registration of a client for a service. */
@@ -259,34 +196,173 @@ public final class EphemeralServices {
     public void adoptRemote(
             ServiceName name,
             Registration registration,
-            NamingState.RegistrationStatus visibility,
+            NamingState.RegistrationStatus status,
             long atMillis) {
         ServiceState service = service(name);
-        ClientRegistration adopted = of(registration, atMillis);
-        adopted.unconfirmed = visibility.unconfirmed();
-        adopted.disconnected = visibility.disconnected();
-        adopted.hidden = visibility.hidden();
-        adopted.owned =
-                adopted.sendsHeartbeats
-                        ? ownedClients.test(registration.client())
-                        : visibility.owned();
-        find(name, registration.client())
-                .ifPresent(before -> adopted.lastContactMillis = before.lastContactMillis);
-        publish(service, registration.client(), adopted);
-        if (!adopted.unconfirmed) {
+        ClientId client = registration.client();
+        raiseOrder(registration.order());
+        ClientRegistration known = service.ephemeral.get(client);
+        ClientContact contact = known == null ? new ClientContact(atMillis) : known.contact;
+        var adopted =
+                new ClientRegistration(
+                        registration.instances(),
+                        registration.sendsHeartbeats(),
+                        registration.order(),
+                        contact);
+        adopted.owned = adopted.sendsHeartbeats ? ownedClients.test(client) : status.owned();
+        adopted.hidden = status.hidden() || staysHidden(known, status);
+        contact.home = status.home();
+        if (known == null
+                || known.order != adopted.order
+                || (adopted.isInService() && status.loss().isEmpty())) {
+            contact.restartTimeout(atMillis);
+        }
+        publish(service, client, adopted);
+        LossCause cause = status.loss().orElse(null);
+        if (cause == null) {
+            setLoss(service, client, adopted, null);
             noteReturn(service, adopted.instances, atMillis);
+        } else if (adopted.owned ? contact.loss == null : !contact.hasLoss(cause)) {
+            // A known loss keeps its time. The owner also keeps its more exact cause.
+            setLoss(service, client, adopted, new Loss(cause, atMillis));
+        }
+    }
+
+    /**
+     * Returns whether this node has given up a client of an unreachable node, and still has no sign
+     * of the client's connection.
+     */
+    private static boolean staysHidden(
+            @Nullable ClientRegistration known, NamingState.RegistrationStatus status) {
+        return status.loss()
+                .filter(
+                        cause ->
+                                known == null
+                                        ? cause == LossCause.NODE_UNREACHABLE
+                                        : known.hidden && cause != LossCause.NODE_AWAY)
+                .isPresent();
+    }
+
+    /**
+     * Records that the contact with a client is lost, or that it is restored if {@code loss} is
+     * null.
+     */
+    private void setLoss(
+            ServiceState service,
+            ClientId client,
+            ClientRegistration registration,
+            @Nullable Loss loss) {
+        registration.contact.loss = loss;
+        if (loss == null || registration.sendsHeartbeats) {
+            orphans.remove(service.name, client, registration.instances);
+            return;
+        }
+        orphans.add(service.name, client, registration.instances);
+        var lost = new LostRegistration(service, client, registration, loss);
+        hasUncheckedLoss |= lost.isJudgedHere() && loss.cause() != LossCause.CONNECTION_SILENT;
+        if (loss.cause().isClose() && registration.isInService()) {
+            // Counts the loss now, because the client may be back before the next expiry check.
+            lost.addTo(census, loss.sinceMillis());
+        }
+    }
+
+    /**
+     * Records another node's report about a silent client. The report is valid until {@code
+     * expiryMillis}.
+     */
+    public void acceptReport(SilentClient report, long expiryMillis) {
+        find(report.service(), report.client())
+                .ifPresent(
+                        registration -> {
+                            registration.contact.accept(report, expiryMillis);
+                            if (!registration.sendsHeartbeats
+                                    && registration.contact.loss == null) {
+                                silentConnections.add(report.client());
+                            }
+                        });
+    }
+
+    /**
+     * Marks the registrations of silent connections, and clears the marks that no longer apply.
+     *
+     * @param silentHere the time of the last message on each silent connection of this node
+     */
+    public void updateSilentConnections(Map<ClientId, Long> silentHere, long nowMillis) {
+        silentConnections.addAll(silentHere.keySet());
+        silentConnections.removeIf(
+                client ->
+                        !markSilence(
+                                client, Optional.ofNullable(silentHere.get(client)), nowMillis));
+    }
+
+    /** Returns whether any registration of the connection is now marked as silent. */
+    private boolean markSilence(ClientId client, Optional<Long> silentHereSince, long nowMillis) {
+        boolean isSilent = false;
+        for (ServiceName name : servicesOf(client, Optional.empty()).toList()) {
+            ClientRegistration registration = find(name, client).orElseThrow();
+            ClientContact contact = registration.contact;
+            if (contact.loss == null || contact.hasLoss(LossCause.CONNECTION_SILENT)) {
+                Optional<Loss> loss =
+                        silentHereSince
+                                .or(
+                                        () ->
+                                                Optional.ofNullable(contact.report(nowMillis))
+                                                        .map(SilentClient::sinceMillis))
+                                .map(since -> new Loss(LossCause.CONNECTION_SILENT, since));
+                setLoss(service(name), client, registration, loss.orElse(null));
+                isSilent |= loss.isPresent();
+            }
+        }
+        return isSilent;
+    }
+
+    /**
+     * Returns the silent connections that have lost a registration to another connection since the
+     * last call. The caller must close them, so that a client that still uses such a connection
+     * registers again.
+     */
+    public List<ClientId> drainReplacedConnections() {
+        List<ClientId> replaced = List.copyOf(replacedConnections);
+        replacedConnections.clear();
+        return replaced;
+    }
+
+    private void noteReplaced(ClientId client, ClientRegistration registration) {
+        if (registration.owned && registration.contact.hasLoss(LossCause.CONNECTION_SILENT)) {
+            replacedConnections.add(client);
+        }
+    }
+
+    void removeOrphan(ServiceName name, ClientId client, ClientRegistration orphan) {
+        noteReplaced(client, orphan);
+        withdraw(client, name, false);
+    }
+
+    /** Hides a registration on this node only. */
+    void hide(ServiceState service, ClientId client, ClientRegistration registration) {
+        ClientRegistration hidden = registration.withInstances(registration.instances);
+        hidden.hidden = true;
+        publish(service, client, hidden);
+    }
+
+    void setHealthy(
+            ServiceState service,
+            ClientId client,
+            ClientRegistration registration,
+            boolean healthy) {
+        if (service.setHealthy(client, registration, healthy)) {
+            changed.add(service.name);
+            registrationListener.changed(service.name, client, false);
         }
     }
 
     /** Removes a registration that another node has removed. Does not notify the listener. */
     public void dropRemote(ServiceName name, ClientId client) {
+        find(name, client).ifPresent(registration -> noteReplaced(client, registration));
         removeRegistration(name, client);
     }
 
-    /**
-     * Sets the clients whose heartbeats this node checks. For each client that is new to this set,
-     * the heartbeat timeout starts again.
-     */
+    /** Sets the clients whose heartbeats this node checks. */
     public void setOwned(Predicate<ClientId> clients, long atMillis) {
         ownedClients = clients;
         for (ServiceState service : services.values()) {
@@ -297,7 +373,10 @@ public final class EphemeralServices {
                                         ? ownedClients.test(client)
                                         : registration.owned;
                         if (now && !registration.owned) {
-                            registration.lastHeardMillis = atMillis;
+                            registration.contact.startListening(atMillis);
+                        } else if (!now && registration.owned) {
+                            registration.contact.stopListening(
+                                    registration.policy(service), atMillis);
                         }
                         registration.owned = now;
                     });
@@ -311,7 +390,7 @@ public final class EphemeralServices {
     public void restartTimeouts(long atMillis) {
         for (ServiceState service : services.values()) {
             for (ClientRegistration registration : service.ephemeral.values()) {
-                registration.lastHeardMillis = Math.max(registration.lastHeardMillis, atMillis);
+                registration.contact.startListening(atMillis);
             }
         }
     }
@@ -334,13 +413,13 @@ public final class EphemeralServices {
      */
     public boolean isSilentSince(ServiceName name, ClientId client, long sinceMillis) {
         return find(name, client)
-                .filter(registration -> registration.lastHeardMillis < sinceMillis)
+                .filter(registration -> registration.contact.lastHeardMillis < sinceMillis)
                 .isPresent();
     }
 
     /**
-     * Returns whether the connection that made a registration has ended. Such a registration is
-     * replaced as soon as any client registers the same address.
+     * Returns whether the connection that made a registration has ended or is silent. Such a
+     * registration is replaced as soon as any client registers the same address.
      */
     public boolean isOrphaned(ServiceName name, ClientId client) {
         return find(name, client).filter(ClientRegistration::isOrphaned).isPresent();
@@ -371,7 +450,10 @@ public final class EphemeralServices {
                         .map(
                                 one ->
                                         new PublishedService(
-                                                client, name, one.instances, one.lastHeardMillis))
+                                                client,
+                                                name,
+                                                one.instances,
+                                                one.contact.lastHeardMillis))
                         .ifPresent(published::add);
             }
         }
@@ -393,23 +475,22 @@ public final class EphemeralServices {
         register.instances().forEach(one -> service.idleSinceMillis.remove(one.address()));
         ClientRegistration known = service.ephemeral.get(register.client());
         if (known != null && isRepeated(service, known, register)) {
-            known.lastHeardMillis = register.atMillis();
-            known.lastContactMillis = register.atMillis();
+            known.contact.confirm(register.atMillis());
             return;
         }
+        ClientContact contact =
+                known == null ? new ClientContact(register.atMillis()) : known.contact;
+        contact.confirm(register.atMillis());
+        contact.isOneOff = known == null && register.sendsHeartbeats();
         ClientRegistration registration =
                 new ClientRegistration(
-                        register.instances(),
-                        register.sendsHeartbeats(),
-                        ++lastOrder,
-                        register.atMillis());
-        registration.lastContactMillis = register.atMillis();
+                        register.instances(), register.sendsHeartbeats(), ++lastOrder, contact);
         registration.owned = !register.sendsHeartbeats() || ownedClients.test(register.client());
         publish(service, register.client(), registration);
         registrationListener.changed(service.name, register.client(), false);
         noteReturn(service, register.instances(), register.atMillis());
         if (!orphans.isEmpty() && removeOrphans(service.name, addresses(register.instances()))) {
-            registration.reconnectedMillis = register.atMillis();
+            contact.reconnectedMillis = register.atMillis();
         }
     }
 
@@ -424,7 +505,7 @@ public final class EphemeralServices {
         return !register.sendsHeartbeats()
                 && !known.sendsHeartbeats
                 && known.owned
-                && !known.unconfirmed
+                && known.contact.loss == null
                 && !known.hidden
                 && known.instances.equals(register.instances())
                 && !service.isShared(known)
@@ -452,14 +533,8 @@ public final class EphemeralServices {
         ClientRegistration before = service.putRegistration(client, registration);
         if (before == null) {
             servicesByClient.computeIfAbsent(client, _ -> new TreeSet<>()).add(service.name);
-        } else if (before.isOrphaned()) {
+        } else {
             orphans.remove(service.name, client, before.instances);
-        }
-        if (before != null) {
-            registration.reconnectedMillis =
-                    Math.max(registration.reconnectedMillis, before.reconnectedMillis);
-            registration.keptUntilMillis =
-                    Math.max(registration.keptUntilMillis, before.keptUntilMillis);
         }
         if (registration.isOrphaned()) {
             orphans.add(service.name, client, registration.instances);
@@ -470,30 +545,47 @@ public final class EphemeralServices {
     }
 
     /**
-     * Removes a registration whose connection has ended. If the client is expected to reconnect,
-     * keeps the registration briefly instead.
+     * Removes a registration whose connection has ended, or makes it an orphan if the client may
+     * return.
      */
     private void endConnection(Disconnect disconnect, ServiceName name) {
-        ServiceState service = service(name);
-        ClientRegistration registration = service.ephemeral.get(disconnect.client());
-        if (registration == null
-                || (!disconnect.moves()
-                        && disconnect.atMillis() - registration.reconnectedMillis
-                                >= RETURN_MILLIS)) {
-            withdraw(disconnect.client(), name, false);
-            return;
+        ClientId client = disconnect.client();
+        ClientRegistration registration = find(name, client).orElseThrow();
+        Optional<LossCause> cause = causeOf(disconnect, registration.contact);
+        if (cause.isEmpty() || registration.sendsHeartbeats) {
+            withdraw(client, name, false);
+        } else {
+            setLoss(
+                    service(name),
+                    client,
+                    registration,
+                    new Loss(cause.get(), disconnect.atMillis()));
+            registrationListener.changed(name, client, false);
         }
-        ClientRegistration remaining = registration.withInstances(registration.instances);
-        remaining.unconfirmed = true;
-        remaining.disconnected = true;
-        remaining.keptUntilMillis =
-                disconnect.atMillis() + (disconnect.moves() ? MOVE_MILLIS : RETURN_MILLIS);
-        publish(service, disconnect.client(), remaining);
-        registrationListener.changed(name, disconnect.client(), false);
+    }
+
+    private Optional<LossCause> causeOf(Disconnect disconnect, ClientContact contact) {
+        // After a failure, a Nacos 2.x client may connect twice and close its first connection.
+        boolean hasJustReturned =
+                disconnect.atMillis() - contact.reconnectedMillis < RetentionRule.RECONNECT_MILLIS;
+        if (hasJustReturned && disconnect.end() != ConnectionEnd.MOVED) {
+            return Optional.of(LossCause.RECONNECTING);
+        }
+        return switch (disconnect.end()) {
+            case ORDERLY -> Optional.empty();
+            case MOVED -> Optional.of(LossCause.MOVING);
+            case BROKEN -> ifProtecting(LossCause.CONNECTION_BROKE);
+            case TIMED_OUT -> ifProtecting(LossCause.CONNECTION_TIMED_OUT);
+            case REPLACED -> ifProtecting(LossCause.RECONNECTING);
+        };
+    }
+
+    private Optional<LossCause> ifProtecting(LossCause cause) {
+        return Optional.of(cause).filter(_ -> rule.isProtecting());
     }
 
     /** Removes a registration and notifies the listener. */
-    private void withdraw(ClientId client, ServiceName name, boolean silent) {
+    void withdraw(ClientId client, ServiceName name, boolean silent) {
         if (removeRegistration(name, client)) {
             registrationListener.changed(name, client, silent);
         }
@@ -543,6 +635,7 @@ public final class EphemeralServices {
             ClientId client,
             ClientRegistration before,
             Set<Instance.Address> gone) {
+        noteReplaced(client, before);
         List<Instance> others =
                 before.instances.stream().filter(one -> !gone.contains(one.address())).toList();
         if (others.isEmpty()) {
@@ -561,88 +654,9 @@ public final class EphemeralServices {
             return new Outcome.Refused(
                     new Fault.NotFound(new Phrase("instance of"), renew.client().value()));
         }
-        registration.lastHeardMillis = Math.max(registration.lastHeardMillis, renew.atMillis());
-        registration.lastContactMillis = registration.lastHeardMillis;
-        registration.unconfirmed = false;
-        if (service.setHealthy(renew.client(), registration, true)) {
-            changed.add(renew.service());
-            registrationListener.changed(renew.service(), renew.client(), false);
-        }
+        registration.contact.confirm(renew.atMillis());
+        setHealthy(service, renew.client(), registration, true);
         return Outcome.DONE;
-    }
-
-    /**
-     * Returns whether the last check for expired instances handled all of them. The check stops
-     * early after {@link #CHANGES_MAX} changes.
-     */
-    boolean isSweepComplete() {
-        return sweptChanges < CHANGES_MAX;
-    }
-
-    private void sweep(long nowMillis) {
-        record Expired(ClientId client, ServiceName name, boolean sentHeartbeats) {}
-        sweptChanges = 0;
-        List<Expired> expired = new ArrayList<>();
-        for (ServiceState service : services.values()) {
-            service.ephemeral.forEach(
-                    (client, registration) -> {
-                        if (!registration.owned || registration.hidden || !isSweepComplete()) {
-                            return;
-                        }
-                        if (isExpired(service, registration, nowMillis)) {
-                            sweptChanges++;
-                            expired.add(
-                                    new Expired(
-                                            client, service.name, registration.sendsHeartbeats));
-                        } else if (registration.status(service, nowMillis)
-                                        != HeartbeatPolicy.Status.HEALTHY
-                                && service.setHealthy(client, registration, false)) {
-                            sweptChanges++;
-                            changed.add(service.name);
-                            registrationListener.changed(service.name, client, false);
-                        }
-                    });
-        }
-        expired.forEach(gone -> withdraw(gone.client(), gone.name(), gone.sentHeartbeats()));
-    }
-
-    private boolean isExpired(
-            ServiceState service, ClientRegistration registration, long nowMillis) {
-        if (registration.unconfirmed && nowMillis < keptUntilMillis(registration)) {
-            return isTakenOver(service, registration);
-        }
-        if (!registration.sendsHeartbeats) {
-            return registration.unconfirmed;
-        }
-        return removesExpired
-                && nowMillis >= silentUntilMillis
-                && registration.status(service, nowMillis) == HeartbeatPolicy.Status.EXPIRED;
-    }
-
-    private long keptUntilMillis(ClientRegistration left) {
-        return left.keptUntilMillis == ClientRegistration.NEVER
-                ? restoredUntilMillis
-                : left.keptUntilMillis;
-    }
-
-    /**
-     * Returns whether the registration of an ended connection is obsolete, because its client has
-     * reconnected and registered the same instances again.
-     *
-     * <p>Normally, the new registration removes the old registration at once. Both exist only if
-     * the client's new node did not yet know about the disconnect.
-     */
-    private static boolean isTakenOver(ServiceState service, ClientRegistration left) {
-        if (left.keptUntilMillis == ClientRegistration.NEVER || !service.isShared(left)) {
-            return false;
-        }
-        return service.ephemeral.values().stream()
-                .anyMatch(
-                        other ->
-                                other.order > left.order
-                                        && !other.unconfirmed
-                                        && !other.sendsHeartbeats
-                                        && other.looksLike(left));
     }
 
     private static List<Instance.Address> addresses(List<Instance> instances) {

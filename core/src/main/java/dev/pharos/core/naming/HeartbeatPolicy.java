@@ -51,6 +51,11 @@ public record HeartbeatPolicy(long intervalMillis, long timeoutMillis, long remo
         return silent > timeoutMillis ? Status.UNHEALTHY : Status.HEALTHY;
     }
 
+    /** Returns how long an instance stays healthy without a heartbeat. */
+    long healthyMillis() {
+        return Math.min(timeoutMillis, removalMillis);
+    }
+
     /**
      * Returns whether heartbeats at this interval arrive before the instance would be marked as
      * unhealthy or removed.

@@ -2,6 +2,7 @@ package dev.pharos.core.naming;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.pharos.core.contact.Endpoint;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.memory.SharedTexts;
 import dev.pharos.core.model.ServiceName;
@@ -94,6 +95,10 @@ public record Instance(
 
     public Address address() {
         return new Address(ip, port, cluster);
+    }
+
+    public Endpoint endpoint() {
+        return new Endpoint(ip, port);
     }
 
     /**

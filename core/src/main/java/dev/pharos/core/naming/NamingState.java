@@ -1,9 +1,13 @@
 package dev.pharos.core.naming;
 
 import dev.pharos.core.command.Outcome;
+import dev.pharos.core.contact.LossCause;
+import dev.pharos.core.contact.LossCensus;
+import dev.pharos.core.contact.RetentionRule;
 import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
+import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +42,7 @@ public final class NamingState {
     private final PersistentServices persistentServices =
             new PersistentServices(services, changed, total);
     private final EphemeralServices ephemeralServices;
+    private final ExpiryCheck expiry;
     private final long emptyServiceMillis;
     private int removedServices;
 
@@ -118,15 +123,14 @@ public final class NamingState {
     /**
      * The status of a registration that this node has received from another node.
      *
-     * @param unconfirmed whether the client may have disconnected. A new registration of the same
-     *     address then replaces this registration.
+     * @param loss how the client has lost its connection or its node, or empty if it has lost
+     *     neither
      * @param hidden whether the registration is stored but hidden from readers
      * @param owned whether this node decides when the registration expires
-     * @param disconnected whether the client's connection ended while the client's node was still
-     *     running
+     * @param home the client's node
      */
     public record RegistrationStatus(
-            boolean unconfirmed, boolean hidden, boolean owned, boolean disconnected) {}
+            Optional<LossCause> loss, boolean hidden, boolean owned, NodeId home) {}
 
     /**
      * The heartbeat times of an address, on the clock of {@link EphemeralCommand#atMillis}.
@@ -153,14 +157,22 @@ public final class NamingState {
      * @param removesExpired whether instances are eventually removed when their heartbeats stop. If
      *     false, they stay listed as unhealthy.
      */
-    public NamingState(long emptyServiceMillis, boolean removesExpired) {
+    public NamingState(long emptyServiceMillis, boolean removesExpired, RetentionRule rule) {
         this.emptyServiceMillis = emptyServiceMillis;
-        this.ephemeralServices = new EphemeralServices(services, changed, total, removesExpired);
+        LossCensus census = new LossCensus();
+        this.ephemeralServices = new EphemeralServices(services, changed, total, rule, census);
+        this.expiry = new ExpiryCheck(services, ephemeralServices, census, rule, removesExpired);
+    }
+
+    /** Creates an empty state that keeps no instance beyond its usual timeout. */
+    public NamingState(long emptyServiceMillis, boolean removesExpired) {
+        this(emptyServiceMillis, removesExpired, new RetentionRule(0));
     }
 
     public Outcome apply(EphemeralCommand command) {
         Outcome outcome = ephemeralServices.apply(command);
         if (command instanceof EphemeralCommand.Sweep sweep) {
+            expiry.run(sweep.atMillis());
             removeEmpty(sweep.atMillis());
         }
         return outcome;
@@ -198,6 +210,10 @@ public final class NamingState {
         return ephemeralServices;
     }
 
+    public ExpiryCheck expiry() {
+        return expiry;
+    }
+
     /** Returns all ephemeral instances. */
     public Registrations registrations() {
         return new Registrations(ephemeralServices.registrations());
@@ -208,7 +224,7 @@ public final class NamingState {
      * caller must queue another sweep.
      */
     public boolean isSweepComplete() {
-        return ephemeralServices.isSweepComplete() && removedServices < REMOVED_SERVICES_MAX;
+        return expiry.isComplete() && removedServices < REMOVED_SERVICES_MAX;
     }
 
     /**
@@ -251,7 +267,7 @@ public final class NamingState {
         return Optional.ofNullable(services.get(name))
                 .map(service -> service.ephemeral.get(client))
                 .filter(registration -> registration.sendsHeartbeats)
-                .map(ClientRegistration::heartbeats);
+                .map(registration -> registration.contact.heartbeats());
     }
 
     public boolean isDisabledByOverride(ServiceName name, Instance.Address address) {

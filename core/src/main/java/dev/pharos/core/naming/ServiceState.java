@@ -224,7 +224,7 @@ final class ServiceState {
             if (lastHeard == null) {
                 lastHeard = new TreeMap<>();
             }
-            lastHeard.put(client, before.heartbeats());
+            lastHeard.put(client, before.contact.heartbeats());
         }
         return before;
     }

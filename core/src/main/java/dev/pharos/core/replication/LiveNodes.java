@@ -1,5 +1,6 @@
 package dev.pharos.core.replication;
 
+import dev.pharos.core.contact.Partition;
 import dev.pharos.core.model.NodeId;
 import java.util.Collections;
 import java.util.List;
@@ -14,7 +15,11 @@ import java.util.TreeMap;
  *     included. It is left out if it can reach other nodes, but none of them can reach it.
  * @param complete whether this node and every other node can reach each other
  */
-public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, boolean complete) {
+public record LiveNodes(
+        NavigableMap<NodeId, Peer> peers,
+        List<NodeId> living,
+        boolean complete,
+        Partition partition) {
     /**
      * Whether a node is reachable. This decides whether the instances of its connected clients are
      * shown, hidden or removed.
@@ -29,8 +34,8 @@ public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, b
          */
         AWAY,
         /**
-         * The node has been unreachable for so long that its clients are considered dead. Their
-         * instances are hidden, but are kept in case the node comes back.
+         * The failover grace period is over, so the expiry check may hide the instances of the
+         * node's clients. Hidden instances are stored in case the node comes back.
          */
         HIDDEN,
         /** The node was removed permanently. The registrations of its clients are dropped. */
@@ -57,24 +62,23 @@ public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, b
 
     /** Returns the liveness as seen by a node that knows no other nodes. */
     public static LiveNodes alone(NodeId self) {
-        return new LiveNodes(new TreeMap<>(), List.of(self), true);
+        return new LiveNodes(new TreeMap<>(), List.of(self), true, Partition.NONE);
     }
 
     /**
-     * Returns how to treat the instances that were registered at one process of a node. If the node
-     * has restarted, the instances from its old process stay visible for a while ({@code AWAY}).
-     * Instances that were already {@code HIDDEN} stay hidden.
-     *
-     * @param before the result of the previous call for the same process
+     * Returns the presence of one process of a node. An earlier process of a reachable node is
+     * {@code AWAY}.
      */
-    Presence of(NodeIncarnation incarnation, Presence before) {
+    Presence of(NodeIncarnation incarnation) {
         Peer peer = peers.get(incarnation.node());
-        if (peer == null) {
-            return Presence.AWAY;
-        }
-        if (!peer.presence().isShown() || peer.boot() == incarnation.boot()) {
-            return peer.presence();
-        }
-        return before == Presence.HIDDEN ? Presence.HIDDEN : Presence.AWAY;
+        return peer == null || (peer.presence().isShown() && hasEnded(incarnation))
+                ? Presence.AWAY
+                : peer.presence();
+    }
+
+    /** Returns whether the node is known by another incarnation than the given incarnation. */
+    boolean hasEnded(NodeIncarnation incarnation) {
+        Peer peer = peers.get(incarnation.node());
+        return peer != null && peer.boot() != incarnation.boot();
     }
 }

@@ -1,6 +1,8 @@
 package dev.pharos.core.replication;
 
 import dev.pharos.core.command.Outcome;
+import dev.pharos.core.contact.LossCause;
+import dev.pharos.core.contact.Partition;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand;
@@ -93,7 +95,7 @@ public final class ReplicatedNamingState {
     private final LinkedHashSet<RegistrationKey> outdated = new LinkedHashSet<>();
 
     private @Nullable NodeIncarnation incarnation;
-    private LiveNodes liveNodes = new LiveNodes(new TreeMap<>(), List.of(), true);
+    private LiveNodes liveNodes = new LiveNodes(new TreeMap<>(), List.of(), true, Partition.NONE);
     private RendezvousHash owners = new RendezvousHash(List.of());
     private long addressesKnownMillis;
 
@@ -275,7 +277,12 @@ public final class ReplicatedNamingState {
             map.all().forEach(entry -> show(entry, true, atMillis));
             naming.ephemeral().skipOrders(COUNT_LEAP);
         } else {
-            var status = new NamingState.RegistrationStatus(true, false, true, false);
+            var status =
+                    new NamingState.RegistrationStatus(
+                            Optional.of(LossCause.NODE_RESTARTED),
+                            false,
+                            true,
+                            ReplicatedEntry.UNTAGGED.incarnation().node());
             for (ReplicatedEntry entry : ephemeralSnapshot.state().entries()) {
                 if (!entry.value().gone()) {
                     adopt(entry, status, atMillis);
@@ -393,12 +400,13 @@ public final class ReplicatedNamingState {
     public void updateLiveNodes(LiveNodes now, long atMillis) {
         if (now.complete() && !liveNodes.complete()) {
             addressesKnownMillis = atMillis + ADDRESS_EXCHANGE_MILLIS;
-            naming.ephemeral().keepSilentUntil(addressesKnownMillis);
+            naming.expiry().keepSilentUntil(addressesKnownMillis);
         }
         boolean isLinked =
                 now.peers().values().stream().noneMatch(one -> one.presence() == Presence.HIDDEN);
         linkedMillis = isLinked ? Math.min(linkedMillis, atMillis) : Long.MAX_VALUE;
         liveNodes = now;
+        naming.expiry().partitions().record(now.partition(), atMillis);
         RendezvousHash nodes = new RendezvousHash(now.living());
         if (!nodes.equals(owners)) {
             owners = nodes;
@@ -412,7 +420,7 @@ public final class ReplicatedNamingState {
                 continue;
             }
             Presence was = before.getOrDefault(home, Presence.AWAY);
-            Presence is = presences.computeIfAbsent(home, _ -> presence(home, was));
+            Presence is = presences.computeIfAbsent(home, this::presence);
             if (is == Presence.LOST || is != was) {
                 outdated.add(entry.key());
             }
@@ -421,8 +429,7 @@ public final class ReplicatedNamingState {
 
     /**
      * Updates the registrations of gRPC clients after the status of their node has changed. They
-     * are hidden if the node has been unreachable for too long, dropped if it was removed, and
-     * shown otherwise.
+     * are dropped if the node was removed. Otherwise the expiry check learns the new status.
      *
      * @param max the maximum number of registrations to update
      * @return whether all registrations are now up to date
@@ -445,10 +452,10 @@ public final class ReplicatedNamingState {
         }
     }
 
-    private Presence presence(NodeIncarnation home, Presence before) {
+    private Presence presence(NodeIncarnation home) {
         NodeIncarnation incarnation = incarnation();
         if (!home.node().equals(incarnation.node())) {
-            return liveNodes.of(home, before);
+            return liveNodes.of(home);
         }
         return home.equals(incarnation) ? Presence.PRESENT : Presence.AWAY;
     }
@@ -496,7 +503,7 @@ public final class ReplicatedNamingState {
         } else {
             map.update(key, value);
         }
-        presences.putIfAbsent(home, presence(home, Presence.AWAY));
+        presences.putIfAbsent(home, presence(home));
     }
 
     private Value markGone(Value value) {
@@ -514,7 +521,8 @@ public final class ReplicatedNamingState {
                 change.before().filter(this::isConnectedHere).isPresent()
                         && registrationOf(key).isPresent();
         if (change.after().isEmpty()) {
-            if (isLive) {
+            // The client of a silent connection has probably reconnected elsewhere.
+            if (isLive && !naming.ephemeral().isOrphaned(key.service(), key.client())) {
                 map.put(key, change.before().orElseThrow().value());
             } else {
                 naming.ephemeral().dropRemote(key.service(), key.client());
@@ -562,17 +570,37 @@ public final class ReplicatedNamingState {
 
     private void show(ReplicatedEntry entry, boolean restored, long atMillis) {
         Value value = entry.value();
-        Presence home = Presence.PRESENT;
-        if (!value.registration().sendsHeartbeats()) {
-            home = presences.computeIfAbsent(value.home(), one -> presence(one, Presence.AWAY));
-        }
+        NodeId home = value.home().node();
+        Optional<LossCause> loss =
+                value.registration().sendsHeartbeats()
+                        ? Optional.of(LossCause.NODE_RESTARTED).filter(_ -> restored)
+                        : lossAt(value.home());
         var status =
                 new NamingState.RegistrationStatus(
-                        restored || home != Presence.PRESENT,
-                        value.gone() || home == Presence.HIDDEN,
-                        value.home().node().equals(incarnation().node()),
-                        value.home().boot() == ENDED_BOOT);
+                        loss, value.gone(), home.equals(incarnation().node()), home);
         adopt(entry, status, atMillis);
+    }
+
+    /**
+     * Returns what has happened to the connections of one process of a node, or empty if they are
+     * open.
+     */
+    private Optional<LossCause> lossAt(NodeIncarnation home) {
+        Presence presence = presences.computeIfAbsent(home, this::presence);
+        if (presence == Presence.PRESENT) {
+            return Optional.empty();
+        }
+        if (presence == Presence.HIDDEN) {
+            return Optional.of(LossCause.NODE_UNREACHABLE);
+        }
+        if (home.node().equals(incarnation().node())) {
+            return Optional.of(LossCause.NODE_RESTARTED);
+        }
+        if (home.boot() == ENDED_BOOT) {
+            return Optional.of(LossCause.CONNECTION_BROKE);
+        }
+        return Optional.of(
+                liveNodes.hasEnded(home) ? LossCause.NODE_RESTARTED : LossCause.NODE_AWAY);
     }
 
     private void adopt(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Disconnect;
@@ -155,7 +156,8 @@ final class NamingStateTest {
                     .adoptRemote(
                             ORDERS,
                             state.ephemeral().findRegistration(ORDERS, address(each)).orElseThrow(),
-                            new NamingState.RegistrationStatus(false, false, true, false),
+                            new NamingState.RegistrationStatus(
+                                    Optional.empty(), false, true, new NodeId("a")),
                             0);
         }
         for (NamingState each : List.of(state, other)) {
@@ -173,7 +175,8 @@ final class NamingStateTest {
         register(ONE, 0);
         register(TWO, 0);
         EphemeralServices ephemeral = state.ephemeral();
-        var hidden = new NamingState.RegistrationStatus(true, true, false, false);
+        var hidden =
+                new NamingState.RegistrationStatus(Optional.empty(), true, false, new NodeId("a"));
 
         ephemeral.adoptRemote(
                 ORDERS, ephemeral.findRegistration(ORDERS, address(ONE)).orElseThrow(), hidden, 0);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Disconnect;
@@ -34,7 +35,7 @@ final class MoveTest {
 
     @Test
     void keepsInstancesForTenSeconds() {
-        atA(new Disconnect(OLD, true, 0));
+        atA(new Disconnect(OLD, ConnectionEnd.MOVED, 0));
         atA(new Sweep(9_999));
         assertThat(a.ips()).isEqualTo(b.ips()).containsExactly("x");
         atA(new Sweep(10_000));
@@ -43,13 +44,13 @@ final class MoveTest {
 
     @Test
     void removesInstancesAtOnceIfTheClientWasNotAskedToMove() {
-        atA(new Disconnect(OLD, false, 0));
+        atA(new Disconnect(OLD, ConnectionEnd.ORDERLY, 0));
         assertThat(a.ips()).isEqualTo(b.ips()).isEmpty();
     }
 
     @Test
     void letsAMovingClientDeregister() {
-        atA(new Disconnect(OLD, true, 0));
+        atA(new Disconnect(OLD, ConnectionEnd.MOVED, 0));
         Instance.Address x = Instance.at(ORDERS, "x", 80).address();
         b.replicatedNamingState.apply(new Deregister(ORDERS, NEW, List.of(x), 1));
         b.sendWritesTo(a);
@@ -59,7 +60,7 @@ final class MoveTest {
     @Test
     void leavesNothingBehindIfTheClientRegistersBeforeItsOldConnectionEnds() {
         b.register(NEW, "x").sendWritesTo(a);
-        atA(new Disconnect(OLD, true, 0));
+        atA(new Disconnect(OLD, ConnectionEnd.MOVED, 0));
         atA(new Sweep(1));
         assertThat(a.ips()).isEqualTo(b.ips()).containsExactly("x");
         b.replicatedNamingState.apply(new Disconnect(NEW, 2));

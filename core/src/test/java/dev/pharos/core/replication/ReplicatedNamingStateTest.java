@@ -2,6 +2,7 @@ package dev.pharos.core.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.contact.Partition;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
@@ -345,7 +346,7 @@ final class ReplicatedNamingStateTest {
         ClientId client = ownedBy(A);
         a.register(client, "x");
         a.sendWritesTo(b);
-        b.observe(new LiveNodes(new TreeMap<>(), List.of(B), false), 29_000);
+        b.observe(new LiveNodes(new TreeMap<>(), List.of(B), false, Partition.NONE), 29_000);
         b.replicatedNamingState.apply(new Sweep(40_000));
         assertThat(b.instances()).singleElement().matches(Instance::healthy);
         b.replicatedNamingState.apply(new Sweep(60_000));

@@ -2,9 +2,11 @@ package dev.pharos.core.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.contact.Partition;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand.Register;
+import dev.pharos.core.naming.EphemeralCommand.Sweep;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.ServiceView;
@@ -64,13 +66,16 @@ final class SingleReplica {
                 presence == Presence.PRESENT
                         ? List.of(replicatedNamingState.incarnation().node(), other)
                         : List.of(replicatedNamingState.incarnation().node());
-        observe(new LiveNodes(peers, living, complete), atMillis);
+        observe(new LiveNodes(peers, living, complete, Partition.NONE), atMillis);
     }
 
     void observe(LiveNodes liveNodes, long atMillis) {
         replicatedNamingState.updateLiveNodes(liveNodes, atMillis);
         while (!replicatedNamingState.update(1, atMillis)) {
             // one registration at a time
+        }
+        if (state.expiry().isUndecided()) {
+            replicatedNamingState.apply(new Sweep(atMillis));
         }
     }
 

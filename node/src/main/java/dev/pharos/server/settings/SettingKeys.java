@@ -565,7 +565,8 @@ public final class SettingKeys {
             SERVICES.guard(
                     SettingKey.text(
                             "pharos.registry.allowed-networks", AllowedNetworks.STANDARD, NETWORKS),
-                    "The networks that the node may contact for health checks, UDP pushes"
+                    "The networks that the node may contact for health checks, probes of"
+                            + " unconfirmed instances, UDP pushes"
                             + " and links. Put ! before a network to exclude it. If an"
                             + " address matches several entries, the most specific entry"
                             + " applies. Instances outside the allowed networks are not"
@@ -619,6 +620,12 @@ public final class SettingKeys {
                             + " still reconnecting at the end of this time, the cluster waits"
                             + " longer, up to ten times this value.",
                     "pharos.registry.away-grace");
+    public static final SettingKey<Duration> UNCONFIRMED_MAX =
+            SERVICES.equal(
+                    SettingKey.duration("pharos.registry.unconfirmed-max", "5m", "0s..1d"),
+                    "The longest time that an instance stays listed beyond its usual timeout, if a"
+                            + " fault of a node, a proxy or the network may have cut off its"
+                            + " client. 0 turns this protection off.");
     public static final SettingKey<Duration> INITIAL_STATE_TIMEOUT =
             SERVICES.free(
                     SettingKey.duration("pharos.registry.initial-sync-timeout", "2s", "0s..1m"),

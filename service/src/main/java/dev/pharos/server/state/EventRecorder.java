@@ -8,6 +8,7 @@ import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceList;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.PersistentCommand;
+import dev.pharos.core.naming.Release;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.naming.AddressFilter;
@@ -145,7 +146,8 @@ final class EventRecorder {
     private EventReason record(Change change, Kind kind, Instance instance) {
         EventReason reason = reason(change, kind, instance);
         add(change, kind, instance, reason);
-        logReason(change.source()).ifPresent(words -> log(kind, instance, words, change.now()));
+        logReason(change.source(), reason)
+                .ifPresent(words -> log(kind, instance, words, change.now()));
         return reason;
     }
 
@@ -196,12 +198,28 @@ final class EventRecorder {
             case EphemeralCommand.Sweep _ ->
                     findHeartbeats(change, instance)
                             .map(this::silence)
+                            .or(() -> findRelease(change, instance).map(EventRecorder::reason))
                             .orElse(Plain.CLIENT_NOT_BACK);
         };
     }
 
     private Optional<EventReason> findForwarded(Change change, Kind kind, Instance instance) {
         return requests.findForwarded(change.now().name(), instance, kind == Kind.REMOVED);
+    }
+
+    private Optional<Release> findRelease(Change change, Instance instance) {
+        return state.expiry().findRelease(change.now().name(), instance.address());
+    }
+
+    private static EventReason reason(Release release) {
+        return switch (release.cause()) {
+            case CONNECTION_BROKE, CONNECTION_TIMED_OUT ->
+                    new EventReason.ConnectionEnded(release.client().value());
+            case NODE_AWAY, NODE_UNREACHABLE ->
+                    new EventReason.NodeOutOfReach(List.of(release.home()));
+            case NO_HEARTBEAT, CONNECTION_SILENT, RECONNECTING, MOVING, NODE_RESTARTED ->
+                    Plain.CLIENT_NOT_BACK;
+        };
     }
 
     private EventReason reason(
@@ -251,9 +269,17 @@ final class EventRecorder {
      * Returns the reason to write to the log file. Returns empty for a client request, because the
      * code that handles the request already logs it.
      */
-    private static Optional<String> logReason(ChangeSource source) {
+    private static Optional<String> logReason(ChangeSource source, EventReason reason) {
         return switch (source) {
-            case ChangeSource.Applied(EphemeralCommand.Sweep _) -> Optional.of("silent");
+            case ChangeSource.Applied(EphemeralCommand.Sweep _) ->
+                    Optional.of(
+                            switch (reason) {
+                                case EventReason.ConnectionEnded(var connection) ->
+                                        "connection ended: " + connection;
+                                case EventReason.NodeOutOfReach(var nodes) ->
+                                        "node out of reach: " + nodes;
+                                default -> "silent";
+                            });
             case ChangeSource.Applied(EphemeralCommand.Disconnect gone) ->
                     Optional.of("connection ended: " + gone.client());
             case ChangeSource.Applied(EphemeralCommand.Renew renew) ->

@@ -5,6 +5,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.NamingState;
+import dev.pharos.core.naming.SilentClient;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.Digest;
 import dev.pharos.core.replication.EphemeralSnapshot;
@@ -37,6 +38,9 @@ import java.util.function.Supplier;
  * <p>Thread-safe. All work runs in the queue of {@link NamingStateMachine}.
  */
 public final class NamingReplica implements EphemeralState, EphemeralReplica {
+    /** How late the next report about a silent client may be before the last report expires. */
+    private static final long LATE_REPORT_MILLIS = 2_000;
+
     private final NodeRuntime runtime;
     private final StateSettings settings;
     private final NamingState state;
@@ -54,6 +58,7 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
 
     private volatile Consumer<List<Delta>> writeListener = _ -> {};
 
+    private volatile Consumer<List<SilentClient>> silenceListener = _ -> {};
     private Optional<LiveNodes> lastLiveNodes = Optional.empty();
 
     private final ReplicatedNamingState replicated;
@@ -258,6 +263,28 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     @Override
     public void onWrites(Consumer<List<Delta>> listener) {
         this.writeListener = listener;
+    }
+
+    @Override
+    public void onSilence(Consumer<List<SilentClient>> listener) {
+        this.silenceListener = listener;
+    }
+
+    void reportSilence(List<SilentClient> clients) {
+        if (!clients.isEmpty()) {
+            silenceListener.accept(clients);
+        }
+    }
+
+    @Override
+    public void acceptSilence(List<SilentClient> clients) {
+        long expiryMillis =
+                runtime.steadyMillis() + settings.sweepInterval().toMillis() + LATE_REPORT_MILLIS;
+        var _ =
+                queue.postVoid(
+                        () ->
+                                clients.forEach(
+                                        one -> state.ephemeral().acceptReport(one, expiryMillis)));
     }
 
     @Override

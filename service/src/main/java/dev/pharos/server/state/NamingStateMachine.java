@@ -1,6 +1,7 @@
 package dev.pharos.server.state;
 
 import dev.pharos.core.command.Outcome;
+import dev.pharos.core.contact.RetentionRule;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
@@ -22,6 +23,9 @@ import dev.pharos.server.spi.naming.AddressFilter;
 import dev.pharos.server.spi.naming.InstanceEvent;
 import dev.pharos.server.spi.naming.InstanceRecords;
 import dev.pharos.server.spi.naming.LastChecks;
+import dev.pharos.server.spi.naming.Prober;
+import dev.pharos.server.spi.naming.SilentConnections;
+import dev.pharos.server.spi.naming.UnconfirmedInstances;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +71,7 @@ public final class NamingStateMachine implements InstanceRecords {
     private final SingleWriterQueue queue;
     private final ServicePublisher publisher;
     private final NamingReplica replica;
-    private final HeartbeatSweeper sweeper;
+    private final ExpirySweeper sweeper;
 
     public NamingStateMachine(
             NodeRuntime runtime, StateSettings settings, PushDispatcher dispatcher) {
@@ -75,7 +79,9 @@ public final class NamingStateMachine implements InstanceRecords {
         this.dispatcher = dispatcher;
         this.state =
                 new NamingState(
-                        settings.emptyServiceExpiry().toMillis(), settings.removesExpired());
+                        settings.emptyServiceExpiry().toMillis(),
+                        settings.removesExpired(),
+                        new RetentionRule(settings.unconfirmedMax().toMillis()));
         this.recorder =
                 new EventRecorder(
                         runtime,
@@ -87,7 +93,7 @@ public final class NamingStateMachine implements InstanceRecords {
                         "naming", settings.queueCapacity(), runtime.loop("naming"), this::publish);
         this.publisher = new ServicePublisher(state, views, recorder, dispatcher);
         this.replica = new NamingReplica(runtime, settings, state, queue, publisher);
-        this.sweeper = new HeartbeatSweeper(runtime, settings, state, queue, replica::apply);
+        this.sweeper = new ExpirySweeper(runtime, settings, state, queue, replica);
     }
 
     /** Returns the ephemeral instances as a replica, for the replication and for snapshots. */
@@ -95,9 +101,21 @@ public final class NamingStateMachine implements InstanceRecords {
         return replica;
     }
 
-    /** Starts to remove clients whose heartbeats have stopped. */
+    /** Starts to check for lost clients. */
     public void start() {
         sweeper.start();
+    }
+
+    /**
+     * Gives the expiry check its view of the network: the ports of instances, and the connections
+     * of clients.
+     */
+    public void observe(Prober prober, SilentConnections connections) {
+        sweeper.observe(prober, connections);
+    }
+
+    public UnconfirmedInstances unconfirmed() {
+        return sweeper;
     }
 
     /**
@@ -145,7 +163,7 @@ public final class NamingStateMachine implements InstanceRecords {
             EphemeralCommand.Disconnect gone, Optional<ServiceName> after) {
         var part =
                 new EphemeralCommand.Disconnect(
-                        gone.client(), after, PART_MAX, gone.moves(), gone.atMillis());
+                        gone.client(), after, PART_MAX, gone.end(), gone.atMillis());
         return queue.post(
                         () -> {
                             Optional<ServiceName> last = state.lastServiceOf(part);
@@ -374,6 +392,7 @@ public final class NamingStateMachine implements InstanceRecords {
         namingSettings = state.settings();
         dispatcher.setPushing(namingSettings.isOn(NamingSetting.PUSH));
         replica.publishBatch();
+        sweeper.hurryIfUndecided();
     }
 
     /**

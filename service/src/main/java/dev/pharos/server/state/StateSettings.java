@@ -12,10 +12,13 @@ import java.time.Duration;
  * @param removesExpired whether instances are eventually removed when their heartbeats stop
  * @param grace how long instances from before a restart stay visible if their clients do not
  *     confirm them
+ * @param unconfirmedMax the longest time that an unconfirmed instance stays listed, or zero to keep
+ *     no such instances
  */
 public record StateSettings(
         int queueCapacity,
         Duration sweepInterval,
         Duration emptyServiceExpiry,
         boolean removesExpired,
-        Duration grace) {}
+        Duration grace,
+        Duration unconfirmedMax) {}

@@ -24,6 +24,15 @@ public interface Readiness {
     }
 
     /**
+     * Returns whether a majority of the nodes does not answer, but may still be running. Clients
+     * may then have a better node. This node stays ready, because it may also be the last node that
+     * works.
+     */
+    default boolean isCutOff() {
+        return false;
+    }
+
+    /**
      * Returns a fault if this node was removed from its cluster. Such a node serves no clients at
      * all.
      */

@@ -25,6 +25,7 @@ public final class SimulatedNetwork {
 
     private final VirtualTime time;
     private Reliability reliability;
+    private boolean repeats = true;
     private final Map<NodeId, Station> stations = new TreeMap<>();
     private final Map<Way, Line> lines = new HashMap<>();
     private final Map<Way, Cut> cuts = new HashMap<>();
@@ -136,6 +137,11 @@ public final class SimulatedNetwork {
         reliability = now;
     }
 
+    /** Delivers each message at most once from now on, as TCP does. */
+    public void stopRepeating() {
+        repeats = false;
+    }
+
     /** Removes all faults. */
     public void heal() {
         Collection<Way> healed = List.copyOf(cuts.keySet());
@@ -228,6 +234,14 @@ public final class SimulatedNetwork {
         }
 
         @Override
+        public int silentPeers() {
+            return (int)
+                    stations.keySet().stream()
+                            .filter(peer -> !reaches(peer) && !isOpenable(new Way(self, peer)))
+                            .count();
+        }
+
+        @Override
         public void send(NodeId peer, Topic topic, byte[] message) {
             Way way = new Way(self, peer);
             Station end = line(way).end;
@@ -235,7 +249,7 @@ public final class SimulatedNetwork {
                 return;
             }
             arrive(way, end, () -> end.hear(self, topic, message));
-            if (time.random().nextInt(REPEATED_IN) == 0) {
+            if (repeats && time.random().nextInt(REPEATED_IN) == 0) {
                 time.after(
                         time.between(Duration.ZERO, REPEATED_MAX),
                         () -> arrive(way, end, () -> end.hear(self, topic, message)));

@@ -14,6 +14,7 @@ public final class SimulatedRuntime implements NodeRuntime {
     private final Duration clockAhead;
     private final long bornNanos;
     private boolean ended;
+    private long resumesNanos;
 
     /** Creates a runtime that begins now, with a clock that is ahead by {@code clockAhead}. */
     public SimulatedRuntime(VirtualTime time, Duration clockAhead) {
@@ -29,6 +30,15 @@ public final class SimulatedRuntime implements NodeRuntime {
 
     public boolean isEnded() {
         return ended;
+    }
+
+    /** Delays all tasks, as {@code SIGSTOP} does. The clock keeps running. */
+    public void pause(Duration length) {
+        resumesNanos = time.nanos() + length.toNanos();
+    }
+
+    public boolean isPaused() {
+        return time.nanos() < resumesNanos;
     }
 
     @Override
@@ -72,7 +82,7 @@ public final class SimulatedRuntime implements NodeRuntime {
 
     private void soon(Runnable task) {
         time.after(
-                Duration.ZERO,
+                Duration.ofNanos(Math.max(0, resumesNanos - time.nanos())),
                 () -> {
                     if (!ended) {
                         task.run();

@@ -48,7 +48,8 @@ final class CommitHandlerContract {
                     Duration.ofSeconds(1),
                     Duration.ofSeconds(60),
                     true,
-                    Duration.ofSeconds(30));
+                    Duration.ofSeconds(30),
+                    Duration.ofMinutes(5));
     private final NamingStateMachine naming = new NamingStateMachine(runtime, settings, dispatcher);
     private final ConfigStateMachine configs =
             new ConfigStateMachine(runtime, settings, dispatcher, new HistoryMap());

@@ -67,7 +67,8 @@ final class EphemeralCommandLogContract {
                             Duration.ofSeconds(1),
                             Duration.ofSeconds(60),
                             true,
-                            Duration.ofSeconds(30)),
+                            Duration.ofSeconds(30),
+                            Duration.ofMinutes(5)),
                     new PushDispatcher(
                             runtime, ComponentSettings.standard().push(), PushMeter.fresh()));
     private final Kind kind;

@@ -2,6 +2,7 @@ package dev.pharos.testkit.contract;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
@@ -85,7 +86,8 @@ public final class OneOfThree implements EphemeralCommandLog, AutoCloseable {
                         stateMachine::submit,
                         stateMachine.replica(),
                         links.get(place),
-                        () -> seenBy(id)));
+                        () -> seenBy(id),
+                        _ -> FeatureLevel.CURRENT.number()));
     }
 
     private static ClusterView.Cluster seenBy(NodeId id) {

@@ -35,7 +35,12 @@ record StateFixture(PushDispatcher dispatcher, StateMachines stateMachines) {
     static StateFixture of(NodeRuntime runtime) {
         StateSettings settings =
                 new StateSettings(
-                        MAILBOX_MAX, Duration.ofSeconds(1), Duration.ofSeconds(60), true, GRACE);
+                        MAILBOX_MAX,
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(60),
+                        true,
+                        GRACE,
+                        Duration.ofMinutes(5));
         PushDispatcher dispatcher =
                 new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
         ConfigStateMachine configs =

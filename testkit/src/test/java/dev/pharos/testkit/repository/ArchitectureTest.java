@@ -27,6 +27,7 @@ final class ArchitectureTest {
     private static final String ACCESS = "dev.pharos.core.access..";
     private static final String COMMAND = "dev.pharos.core.command..";
     private static final String CONFIG = "dev.pharos.core.config..";
+    private static final String CONTACT = "dev.pharos.core.contact..";
     private static final String ENCRYPTION = "dev.pharos.core.encryption..";
     private static final String MEMORY = "dev.pharos.core.memory..";
     private static final String MODEL = "dev.pharos.core.model..";
@@ -138,9 +139,10 @@ final class ArchitectureTest {
                 layer(REVIEW).mayUse(COMMAND, CONFIG, MEMORY, MODEL),
                 layer(LOCK).mayUse(COMMAND, MEMORY, MODEL),
                 layer(WEBHOOK).mayUse(COMMAND, MEMORY, MODEL),
-                layer(NAMING).mayUse(COMMAND, MEMORY, MODEL),
+                layer(CONTACT).mayUse(MODEL),
+                layer(NAMING).mayUse(COMMAND, CONTACT, MEMORY, MODEL),
                 layer(LINK).mayUse(ACCESS, COMMAND, MEMORY, MODEL, NAMING),
-                layer(REPLICATION).mayUse(COMMAND, MODEL, NAMING));
+                layer(REPLICATION).mayUse(COMMAND, CONTACT, MODEL, NAMING));
     }
 
     /** The API reaches the state only through the services, which check permissions and limits. */

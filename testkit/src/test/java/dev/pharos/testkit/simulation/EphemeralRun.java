@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.fail;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.replication.EphemeralSnapshot;
 import dev.pharos.core.replication.ReplicaState;
 import dev.pharos.core.replication.ReplicatedEntry;
 import dev.pharos.core.replication.VersionVector;
+import dev.pharos.server.spi.naming.Prober;
 import dev.pharos.testkit.simulation.SimClient.Wanted;
 import dev.pharos.testkit.simulation.SimNode.Folder;
 import java.time.Duration;
@@ -21,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
@@ -220,7 +224,18 @@ final class EphemeralRun {
                         + " n="
                         + folder.starts());
         nodes.put(id, new SimNode(time, network, ids, id, folder).replicateAfter(Duration.ZERO));
+        node(id).observe(
+                        (_, ip, _, _) -> probe(ip), new OutageRun.Connections(node(id), List.of()));
         folders.put(id, new Folder(folder.ephemeralSnapshot(), folder.starts() + 1));
+    }
+
+    /** A provider listens on its port until it deregisters or dies. */
+    private CompletionStage<Prober.Outcome> probe(String ip) {
+        boolean listens =
+                clients.stream()
+                        .anyMatch(one -> one.ip.equals(ip) && !one.isDead() && !one.isOut());
+        return CompletableFuture.completedStage(
+                new Prober.Outcome(listens ? Result.ALIVE : Result.REFUSED));
     }
 
     /** Replaces the folder of a node by that of an earlier run, or an empty one. */

@@ -2,6 +2,7 @@ package dev.pharos.testkit.simulation;
 
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.replication.VersionVector;
 import dev.pharos.server.service.naming.HeartbeatRequest;
@@ -265,7 +266,7 @@ final class SimClient {
                 time.between(Duration.ZERO, Duration.ofSeconds(4)),
                 () -> {
                     if (at != null && at.isFilled()) {
-                        at.service().disconnect(mine, false);
+                        at.service().disconnect(mine, ConnectionEnd.BROKEN);
                     }
                 });
     }
@@ -303,7 +304,7 @@ final class SimClient {
         Runnable leave =
                 () -> {
                     if (before.isFilled()) {
-                        before.service().disconnect(old, false);
+                        before.service().disconnect(old, ConnectionEnd.ORDERLY);
                     }
                 };
         register(
@@ -331,7 +332,7 @@ final class SimClient {
                 time.between(Duration.ofMillis(100), Duration.ofMillis(900)),
                 () -> {
                     if (other.get().isFilled()) {
-                        there.disconnect(second, false);
+                        there.disconnect(second, ConnectionEnd.ORDERLY);
                     }
                 });
     }

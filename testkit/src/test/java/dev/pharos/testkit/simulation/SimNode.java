@@ -1,6 +1,7 @@
 package dev.pharos.testkit.simulation;
 
 import dev.pharos.core.access.AccessView;
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
@@ -24,6 +25,9 @@ import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.log.StateMemoryLimits;
+import dev.pharos.server.spi.naming.Prober;
+import dev.pharos.server.spi.naming.SilentConnections;
+import dev.pharos.server.spi.naming.UnconfirmedInstances;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
@@ -107,7 +111,11 @@ final class SimNode {
     private void replicate() {
         EphemeralReplication.Dependencies parts =
                 new EphemeralReplication.Dependencies(
-                        stateMachine::submit, stateMachine.replica(), station, this::view);
+                        stateMachine::submit,
+                        stateMachine.replica(),
+                        station,
+                        this::view,
+                        _ -> FeatureLevel.CURRENT.number());
         EphemeralReplication.start(runtime, ComponentSettings.standard().replication(), parts)
                 .thenAccept(
                         replication -> {
@@ -172,6 +180,35 @@ final class SimNode {
 
     boolean isAlive() {
         return !runtime.isEnded();
+    }
+
+    void pause(Duration length) {
+        runtime.pause(length);
+    }
+
+    boolean isPaused() {
+        return runtime.isPaused();
+    }
+
+    void observe(Prober prober, SilentConnections connections) {
+        stateMachine.observe(prober, connections);
+    }
+
+    UnconfirmedInstances unconfirmed() {
+        return stateMachine.unconfirmed();
+    }
+
+    EphemeralSnapshot latestSnapshot() {
+        return ephemeralSnapshots.getLast();
+    }
+
+    /** Returns whether a consumer at this node would call the address. */
+    boolean isCallable(ServiceName name, Instance.Address address) {
+        return stateMachine
+                .view(name)
+                .flatMap(view -> view.find(address))
+                .filter(Instance::isCallable)
+                .isPresent();
     }
 
     /** Returns whether the node serves clients. */

@@ -187,6 +187,10 @@ final class CallStream {
         dispatched();
     }
 
+    boolean isPushStream() {
+        return isLasting;
+    }
+
     /**
      * Handles a call that has waited too long for the client. An open call is closed, and a closed
      * call is reset. If the client does not even read the reset, it is disconnected.

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.grpc;
 
+import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.client.ClientConnection;
@@ -22,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP/2 connection of one client. The client's ephemeral instances and subscriptions are
- * removed when the connection ends.
+ * The HTTP/2 connection of one client. The client's ephemeral instances and subscriptions belong to
+ * the connection.
  *
  * <p>The public methods are thread-safe and never block. Only the event loop of the connection may
  * use the fields that are not volatile.
@@ -58,7 +59,11 @@ public final class GrpcConnection implements ClientConnection {
     private volatile Phase phase = Phase.OPENED;
     private volatile Setup setup = Setup.NONE;
     private volatile long moveDeadlineNanos = System.nanoTime();
-    private long heardAtNanos = System.nanoTime();
+    private final ClientActivity activity;
+
+    /** How the connection has ended, if this node has closed it. */
+    private @Nullable ConnectionEnd closedAs;
+
     private @Nullable SentBytesCounter sentBytesCounter;
 
     /** Counts outgoing bytes, except for small control frames. */
@@ -82,6 +87,7 @@ public final class GrpcConnection implements ClientConnection {
         this.remote = remote;
         this.channel = channel;
         this.context = parts;
+        this.activity = new ClientActivity(parts.limits().timeouts().idle(), System.nanoTime());
         this.outbound = new OutboundQueue(this, parts.limits());
         this.inbound = new InboundMessages(this, parts.requests(), parts.limits().inbound());
         this.lasting = parts.connections().holding();
@@ -136,14 +142,33 @@ public final class GrpcConnection implements ClientConnection {
         offer(new Notice(ConnectionMessages.reset(target)));
     }
 
-    /** Returns whether the client was asked to reconnect within the last {@link #MOVE_MAX}. */
-    public boolean isMoving() {
-        return System.nanoTime() - moveDeadlineNanos < 0;
+    /** Returns how the connection has ended. Call this from {@link PayloadHandler#disconnected}. */
+    public ConnectionEnd end() {
+        long now = System.nanoTime();
+        if (now - moveDeadlineNanos < 0) {
+            return ConnectionEnd.MOVED;
+        }
+        return closedAs == null ? activity.classifyClose(now) : closedAs;
     }
 
-    /** Closes the connection, with a reason for the log. */
+    /**
+     * Returns for how long the client has been silent, or empty if that silence is normal for the
+     * client.
+     */
+    public Optional<Duration> unusualSilence(long nowNanos) {
+        return activity.isUnusuallySilent(nowNanos)
+                ? Optional.of(Duration.ofNanos(nowNanos - activity.heardNanos()))
+                : Optional.empty();
+    }
+
+    /** Closes the connection for good, with a reason for the log. */
     public void close(String reason) {
-        onLoop(() -> disconnect(reason));
+        close(reason, ConnectionEnd.ORDERLY);
+    }
+
+    /** Closes the connection. The value of {@code end} decides what happens to its instances. */
+    public void close(String reason, ConnectionEnd end) {
+        onLoop(() -> disconnect(reason, end));
     }
 
     @Override
@@ -205,7 +230,15 @@ public final class GrpcConnection implements ClientConnection {
 
     /** Records that the client is alive, because it has sent a request or a response. */
     void recordActivity() {
-        heardAtNanos = System.nanoTime();
+        activity.record(false, System.nanoTime());
+    }
+
+    void recordRequest(boolean isHealthCheck) {
+        activity.record(isHealthCheck, System.nanoTime());
+    }
+
+    void recordGoodbye() {
+        activity.recordGoodbye(System.nanoTime());
     }
 
     /**
@@ -256,12 +289,18 @@ public final class GrpcConnection implements ClientConnection {
         }
     }
 
-    /** Unregisters the client, then closes the transport. */
+    /** Closes the connection of a client that does not respond. */
     void disconnect(String reason) {
+        disconnect(reason, ConnectionEnd.TIMED_OUT);
+    }
+
+    /** Unregisters the client, then closes the transport. */
+    private void disconnect(String reason, ConnectionEnd end) {
         if (phase == Phase.GONE) {
             return;
         }
         LoggedReason.GIVEN_UP.warn(this, reason);
+        closedAs = end;
         outbound.end(reason);
         handleEnd();
         // Closes in a later task, after the pending writes, so that the client receives the reason.
@@ -314,7 +353,7 @@ public final class GrpcConnection implements ClientConnection {
             return;
         }
         Duration allowed = context.limits().timeouts().idle();
-        Duration silent = Duration.ofNanos(System.nanoTime() - heardAtNanos);
+        Duration silent = Duration.ofNanos(System.nanoTime() - activity.heardNanos());
         if (silent.compareTo(allowed) < 0) {
             after(allowed.minus(silent), this::checkSilence);
         } else if (phase == Phase.OPENED) {
@@ -330,10 +369,10 @@ public final class GrpcConnection implements ClientConnection {
     }
 
     private void checkDetection(long askedAtNanos) {
-        if (heardAtNanos - askedAtNanos >= 0) {
+        if (activity.heardNanos() - askedAtNanos >= 0) {
             checkSilence();
         } else if (phase != Phase.GONE) {
-            Duration silent = Duration.ofNanos(System.nanoTime() - heardAtNanos);
+            Duration silent = Duration.ofNanos(System.nanoTime() - activity.heardNanos());
             disconnect(
                     "the client was silent for "
                             + silent.toMillis()

@@ -290,6 +290,20 @@ final class Http2Transport extends Http2ConnectionHandler {
         }
 
         @Override
+        public void onRstStreamRead(ChannelHandlerContext from, int streamId, long errorCode) {
+            CallStream call = connection().stream(streamId).getProperty(callKey);
+            if (call != null && call.isPushStream()) {
+                client.recordGoodbye();
+            }
+        }
+
+        @Override
+        public void onGoAwayRead(
+                ChannelHandlerContext from, int lastStreamId, long errorCode, ByteBuf debugData) {
+            client.recordGoodbye();
+        }
+
+        @Override
         public void onPingAckRead(ChannelHandlerContext from, long data) {
             hasSeenShutdown = true;
         }

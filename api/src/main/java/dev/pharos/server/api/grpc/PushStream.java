@@ -57,6 +57,7 @@ final class PushStream implements CallStream.Listener {
     @Override
     public void onHalfClose() {
         if (setUp) {
+            connection.recordGoodbye();
             call.close(Status.OK);
         } else {
             end(

@@ -93,7 +93,7 @@ final class UnaryCall implements CallStream.Listener {
             return;
         }
         call.dispatched();
-        connection.recordActivity();
+        connection.recordRequest(received.type().equals(HEALTH_CHECK));
         isCheck = isCheck(received);
         if (isCheck || connection.outbound().acceptsRequests()) {
             dispatch(received);

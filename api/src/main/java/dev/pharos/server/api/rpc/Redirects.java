@@ -32,10 +32,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Redirects gRPC clients to other nodes. Thread-safe.
  *
- * <p>There are two reasons for a redirect. First, while this node is not ready, it gradually
- * redirects all clients. Second, when a read fails because this node is catching up or has no
- * leader, the node immediately redirects the client that sent the read. As long as the node is
- * ready, it does not redirect clients that have ephemeral instances.
+ * <p>There are two reasons for a redirect. First, while this node is not ready or is cut off, it
+ * gradually redirects all clients. Second, when a read fails because this node is catching up or
+ * has no leader, the node immediately redirects the client that sent the read. As long as the node
+ * is ready, it does not redirect clients that have ephemeral instances.
  *
  * <p>The usual way to redirect is a {@code ConnectResetRequest}. The client connects to the node
  * that this message names, or to the next node in its own list if the message names no node. This
@@ -55,6 +55,9 @@ import org.slf4j.LoggerFactory;
  * <p>A client is not redirected if no other reachable node could answer it. A client that keeps
  * reconnecting to this node is not redirected either, because it evidently knows no other working
  * server.
+ *
+ * <p>A node that is cut off cannot know whether other nodes work, so it lets the clients try. It
+ * stops when nearly all of them come back.
  */
 public final class Redirects implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Redirects.class);
@@ -109,6 +112,14 @@ public final class Redirects implements AutoCloseable {
     private static final int STEP_CLIENTS_MIN = 5;
     private static final int REMEMBERED_MAX = 100_000;
 
+    /**
+     * A node that is cut off stops redirecting after this many returns, if few clients stayed away.
+     */
+    private static final int FUTILE_RETURNS = 24;
+
+    /** Redirects are futile if at least this share of the redirected clients comes back. */
+    private static final double FUTILE_SHARE = 0.9;
+
     private final NodeRuntime runtime;
     private final ClusterView view;
     private final Readiness readiness;
@@ -124,6 +135,11 @@ public final class Redirects implements AutoCloseable {
     private int unreadySteps;
     private int stepClients;
     private int turn;
+
+    /** How many redirected connections have ended since this node began to move its clients. */
+    private int departed;
+
+    private int returned;
     private final RepeatingTimer timer = new RepeatingTimer();
 
     /** A connected client. */
@@ -150,6 +166,7 @@ public final class Redirects implements AutoCloseable {
     private static final class Stay {
         private final long sinceNanos;
         private int returns;
+        private boolean wasRedirected;
         private Optional<Redirect> redirect = Optional.empty();
 
         Stay(long sinceNanos, int returns) {
@@ -175,8 +192,8 @@ public final class Redirects implements AutoCloseable {
     }
 
     /**
-     * Starts to watch whether the node is ready. Whenever that changes, {@code onChange} receives
-     * the new value.
+     * Starts to watch whether the node is ready and is not cut off. Whenever that changes, {@code
+     * onChange} receives the new value.
      */
     public void start(Consumer<Boolean> onChange) {
         timer.start(runtime, STEP, runtime.tasks(), () -> step(onChange));
@@ -203,15 +220,25 @@ public final class Redirects implements AutoCloseable {
         // Check whether this client was redirected recently and has come back. If several clients
         // with the same origin were redirected, assume that it is the most recent one.
         Redirect last = left == null ? null : left.pollLast();
+        returned += last == null ? 0 : 1;
         clients.put(client, new Stay(runtime.nanos(), last == null ? 0 : last.returns() + 1));
     }
 
     synchronized void disconnected(Client client) {
-        clients.remove(client);
+        Stay stay = clients.remove(client);
+        departed += stay != null && stay.wasRedirected ? 1 : 0;
+    }
+
+    private boolean keepsClients() {
+        return readiness.unreadyReason().isEmpty() && !readiness.isCutOff();
+    }
+
+    private synchronized boolean areRedirectsFutile() {
+        return returned >= FUTILE_RETURNS && returned >= FUTILE_SHARE * departed;
     }
 
     private void step(Consumer<Boolean> onChange) {
-        boolean isReady = readiness.unreadyReason().isEmpty();
+        boolean isReady = keepsClients();
         // Reads the state of the cluster outside the lock of this object. Event loops need that
         // lock too, and must not wait while the state is read.
         List<Optional<NodeAddress>> targets = isReady ? List.of() : targets();
@@ -230,6 +257,8 @@ public final class Redirects implements AutoCloseable {
         unreadySteps = isReady ? 0 : Math.min(unreadySteps, NOTICE_STEPS) + 1;
         if (wasReady && !isReady) {
             clients.values().forEach(stay -> stay.returns = 0);
+            departed = 0;
+            returned = 0;
             stepClients = Math.max(STEP_CLIENTS_MIN, Math.ceilDiv(clients.size(), MOVE_STEPS));
             LOG.info("moving clients={} to other nodes", clients.size());
         }
@@ -322,6 +351,7 @@ public final class Redirects implements AutoCloseable {
     private void send(Client client, Stay stay, Optional<NodeAddress> target, boolean withReset) {
         Redirect redirect = new Redirect(withReset, stay.returns, runtime.nanos());
         stay.redirect = Optional.of(redirect);
+        stay.wasRedirected = true;
         if (remembered++ < REMEMBERED_MAX) {
             departures.computeIfAbsent(client.origin(), _ -> new ArrayDeque<>()).add(redirect);
         }
@@ -339,7 +369,7 @@ public final class Redirects implements AutoCloseable {
             }
             stay.redirect = Optional.empty();
         }
-        boolean keepsInstances = redirect.isSent() && readiness.unreadyReason().isPresent();
+        boolean keepsInstances = redirect.isSent() && !keepsClients();
         if ((keepsInstances || !client.hasInstances()) && !targets().isEmpty()) {
             client.close("the client ignored a redirect to another node");
         }
@@ -359,6 +389,9 @@ public final class Redirects implements AutoCloseable {
     private List<Optional<NodeAddress>> targets() {
         if (readiness.removedReason().isPresent()) {
             return List.of(Optional.empty());
+        }
+        if (readiness.isCutOff()) {
+            return areRedirectsFutile() ? List.of() : List.of(Optional.empty());
         }
         Cluster cluster = view.now();
         if (cluster.findAnswering().isEmpty()) {

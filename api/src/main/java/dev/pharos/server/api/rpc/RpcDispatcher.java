@@ -1,9 +1,11 @@
 package dev.pharos.server.api.rpc;
 
+import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.server.api.grpc.GrpcConnection;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.PayloadHandler;
@@ -28,6 +30,9 @@ import dev.pharos.server.spi.client.PushCounter;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.log.NamedRefusals;
+import dev.pharos.server.spi.naming.SilentConnections;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +44,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /** Dispatches each gRPC request of a 2.x or 3.x client to the handler for its type. */
-public final class RpcDispatcher implements PayloadHandler {
+public final class RpcDispatcher implements PayloadHandler, SilentConnections {
     /**
      * The value of the connection label {@code module} for a naming client. A connection without
      * that label also counts as a naming client.
@@ -135,6 +140,34 @@ public final class RpcDispatcher implements PayloadHandler {
      */
     public void closeRevoked() {
         clients.values().forEach(client -> client.login().closeIfRevoked());
+    }
+
+    @Override
+    public Map<ClientId, Duration> findSilent() {
+        long now = System.nanoTime();
+        Map<ClientId, Duration> silent = new HashMap<>();
+        clients.forEach(
+                (connection, client) -> {
+                    if (client.hasInstances()) {
+                        connection
+                                .unusualSilence(now)
+                                .ifPresent(time -> silent.put(client.id(), time));
+                    }
+                });
+        return silent;
+    }
+
+    @Override
+    public void closeReplaced(Collection<ClientId> connections) {
+        Set<ClientId> replaced = Set.copyOf(connections);
+        String reason =
+                "the client was silent, and another connection has taken over its instances";
+        clients.forEach(
+                (connection, client) -> {
+                    if (replaced.contains(client.id())) {
+                        connection.close(reason, ConnectionEnd.REPLACED);
+                    }
+                });
     }
 
     /** Returns the client connections, in no particular order. */
@@ -258,7 +291,7 @@ public final class RpcDispatcher implements PayloadHandler {
         if (client != null) {
             redirects.disconnected(client);
             locks.disconnect(client);
-            services.instances().disconnect(client.id(), connection.isMoving());
+            services.instances().disconnect(client.id(), connection.end());
             services.subscriptions().removeChannel(client);
         }
     }

@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.contact.Partition;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
@@ -314,6 +315,21 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
      */
     public MemberLevels levels() {
         return peers;
+    }
+
+    /**
+     * Returns the feature level in the last report of a node, or 0 if the node has not reported.
+     */
+    public int levelOf(NodeId node) {
+        return Optional.ofNullable(reports.lastReports().get(node))
+                .map(NodeReport::level)
+                .orElse(0);
+    }
+
+    /** Returns whether a majority of the nodes does not answer, but may still be running. */
+    boolean isCutOff() {
+        return !isSteady()
+                && connections.partition(view().recent().nodes().size()) == Partition.CUT_OFF;
     }
 
     /** Stops the periodic membership checks. */

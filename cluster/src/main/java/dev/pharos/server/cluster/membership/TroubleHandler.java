@@ -99,6 +99,11 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
         return membership.removedReason();
     }
 
+    @Override
+    public boolean isCutOff() {
+        return membership.isCutOff();
+    }
+
     /** Starts to drain this node, as described at {@link Maintenance#drain}. */
     void drain() {
         if (drain.isPresent()) {

@@ -1,9 +1,11 @@
 package dev.pharos.server.cluster.replication;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand.Renew;
+import dev.pharos.core.naming.SilentClient;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.Digest;
 import dev.pharos.core.replication.LiveNodes;
@@ -34,6 +36,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +63,7 @@ public final class EphemeralReplication implements AutoCloseable {
     private final EphemeralReplica state;
     private final PeerNetwork network;
     private final ClusterView view;
+    private final ToIntFunction<NodeId> levels;
     private final Executor loop;
 
     /**
@@ -92,12 +96,14 @@ public final class EphemeralReplication implements AutoCloseable {
      * The components that replication uses.
      *
      * @param local the log that applies commands on this node
+     * @param levels returns the feature level of a peer, or 0 if the level is unknown
      */
     public record Dependencies(
             EphemeralCommandLog local,
             EphemeralReplica state,
             PeerNetwork network,
-            ClusterView view) {}
+            ClusterView view,
+            ToIntFunction<NodeId> levels) {}
 
     private EphemeralReplication(
             NodeRuntime runtime,
@@ -110,6 +116,7 @@ public final class EphemeralReplication implements AutoCloseable {
         this.state = dependencies.state();
         this.network = dependencies.network();
         this.view = dependencies.view();
+        this.levels = dependencies.levels();
         this.self = self;
         this.loop = runtime.loop("replication");
         this.receiving = runtime.loop("replica");
@@ -170,6 +177,7 @@ public final class EphemeralReplication implements AutoCloseable {
     private CompletionStage<Void> begin() {
         CompletableFuture<Void> filled = new CompletableFuture<>();
         state.onWrites(broadcaster::add);
+        state.onSilence(clients -> loop.execute(() -> reportSilence(clients)));
         network.handle(Topic.REPLICATION, this::receive);
         network.addListener((node, reached) -> loop.execute(() -> reach(node, reached)));
         loop.execute(
@@ -179,6 +187,15 @@ public final class EphemeralReplication implements AutoCloseable {
                     awaitInitialState(filled);
                 });
         return filled;
+    }
+
+    private void reportSilence(List<SilentClient> clients) {
+        List<byte[]> messages = SilenceReports.messages(clients, runtime.steadyMillis());
+        for (NodeId peer : peers.ids()) {
+            if (levels.applyAsInt(peer) >= FeatureLevel.SILENCE_REPORTS.number()) {
+                messages.forEach(message -> network.send(peer, Topic.REPLICATION, message));
+            }
+        }
     }
 
     /**
@@ -441,6 +458,10 @@ public final class EphemeralReplication implements AutoCloseable {
                     Renew renew = new Renew(key.service(), key.client(), runtime.steadyMillis());
                     var _ = local.append(renew);
                 }
+                yield CompletableFuture.completedStage(new byte[0]);
+            }
+            case SILENT_CLIENTS -> {
+                state.acceptSilence(SilenceReports.format(runtime.steadyMillis()).read(in));
                 yield CompletableFuture.completedStage(new byte[0]);
             }
             case REPORT -> answerReport(from, ReplicationMessages.REPORT.read(in));

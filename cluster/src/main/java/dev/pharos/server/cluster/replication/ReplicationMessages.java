@@ -62,7 +62,11 @@ final class ReplicationMessages {
          */
         STATE_PIECE(4),
         /** A request that asks the receiver to apply a command. */
-        COMMAND(5);
+        COMMAND(5),
+        /**
+         * A one-way message that lists the silent clients of the sender. It needs feature level 6.
+         */
+        SILENT_CLIENTS(6);
 
         private final int number;
 

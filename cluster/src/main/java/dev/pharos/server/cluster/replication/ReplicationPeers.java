@@ -157,7 +157,11 @@ final class ReplicationPeers {
                                 Collectors.toMap(
                                         ReplicationPeer::incarnation,
                                         ReplicationPeer::heardMillis));
-        return new LiveNodes(seen, owners(cluster, living, members), complete);
+        return new LiveNodes(
+                seen,
+                owners(cluster, living, members),
+                complete,
+                network.partition(cluster.nodes().size()));
     }
 
     /**

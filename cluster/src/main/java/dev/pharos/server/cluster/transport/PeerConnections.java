@@ -218,6 +218,13 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
     }
 
     @Override
+    public int silentPeers() {
+        synchronized (connectors) {
+            return (int) connectors.values().stream().filter(PeerConnector::isSilent).count();
+        }
+    }
+
+    @Override
     public String nameOf(NodeId node) {
         return Stream.concat(
                         Stream.of(self), status().stream().flatMap(one -> one.handshake().stream()))

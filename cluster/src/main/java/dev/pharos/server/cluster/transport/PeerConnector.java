@@ -57,6 +57,12 @@ final class PeerConnector {
 
     private static final Duration LATE_WINDOW = Duration.ofSeconds(20);
 
+    /**
+     * The time to reconnect before a target counts as silent, for example after a pause of this
+     * node.
+     */
+    private static final Duration SILENT_AFTER = Duration.ofSeconds(2);
+
     private final Deque<Long> lateMillis = new ArrayDeque<>();
     private final PeerTarget target;
     private final PeerContext context;
@@ -117,6 +123,16 @@ final class PeerConnector {
     /** Returns whether the last attempt found nothing listening at the target. Thread-safe. */
     boolean isAbsent() {
         return isAbsent;
+    }
+
+    /** Returns whether a target that was reached earlier has stopped answering. Thread-safe. */
+    boolean isSilent() {
+        PeerStatus now = status;
+        Kind kind = now.problem().kind();
+        return !now.reached()
+                && firstHandshake.isPresent()
+                && (kind == Kind.SILENT || (isAbsent && kind != Kind.REFUSED))
+                && context.runtime().steadyMillis() - now.sinceMillis() >= SILENT_AFTER.toMillis();
     }
 
     /** Returns the target's handshake from the first successful connection. Thread-safe. */

@@ -30,6 +30,7 @@ import dev.pharos.server.spi.Readiness;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.LockFacts;
 import dev.pharos.server.spi.naming.Prober;
+import dev.pharos.server.spi.naming.SilentConnections;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.tls.TlsPort;
 import java.io.IOException;
@@ -119,7 +120,7 @@ public final class NodeAssembly implements AutoCloseable {
             // Start the state machines first, then gRPC. Start HTTP last, because HTTP answers the
             // readiness probes, which must not succeed before the rest has started.
             node.state.naming().start();
-            startJobs();
+            startJobs(payloads);
             udp.start();
             locks.start();
             node.onClose(locks::close);
@@ -175,7 +176,7 @@ public final class NodeAssembly implements AutoCloseable {
     }
 
     /** Starts the periodic jobs. In a cluster, most of them do their work only on the leader. */
-    private void startJobs() {
+    private void startJobs(SilentConnections connections) {
         NodeRuntime runtime = node.runtime;
         NodeServices services = node.services;
         NamingStateMachine naming = node.state.naming();
@@ -194,6 +195,7 @@ public final class NodeAssembly implements AutoCloseable {
                         counted,
                         leads,
                         node.findings);
+        naming.observe(counted, connections);
         naming.setLastChecks(checks);
         checks.start(() -> naming.settings().healthChecks());
         new RetentionJob(

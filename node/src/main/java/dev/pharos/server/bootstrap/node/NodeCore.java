@@ -195,7 +195,8 @@ final class NodeCore {
                         local,
                         state.naming().replica(),
                         cluster.get().network(),
-                        cluster.get().view());
+                        cluster.get().view(),
+                        cluster.get().membership()::levelOf);
         EphemeralReplication replication =
                 EphemeralReplication.start(runtime, componentSettings.replication(), dependencies)
                         .toCompletableFuture()

@@ -72,7 +72,8 @@ public record ComponentSettings(Settings settings) {
                         ? settings.of(SettingKeys.EMPTY_SERVICE_EXPIRY)
                         : NEVER,
                 settings.of(SettingKeys.EXPIRE_INSTANCE),
-                settings.of(SettingKeys.RESTART_GRACE));
+                settings.of(SettingKeys.RESTART_GRACE),
+                settings.of(SettingKeys.UNCONFIRMED_MAX));
     }
 
     public AuthSettings auth() {

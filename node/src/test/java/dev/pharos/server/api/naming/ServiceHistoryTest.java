@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
+import dev.pharos.core.contact.Partition;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.HealthCheckState;
 import dev.pharos.core.naming.Instance;
@@ -239,7 +241,7 @@ final class ServiceHistoryTest {
     @Test
     void namesTheConnectionThatHasEnded() {
         done(b.instances.register(SCRIPT, ORDERS, CONNECTION, List.of(ONE)));
-        b.instances.disconnect(CONNECTION, false);
+        b.instances.disconnect(CONNECTION, ConnectionEnd.ORDERLY);
 
         assertThat(events(""))
                 .containsExactly(
@@ -279,7 +281,7 @@ final class ServiceHistoryTest {
     @Test
     void saysThatAClientDidNotComeBackAfterItMoved() {
         done(c.instances.register(SCRIPT, ORDERS, CONNECTION, List.of(ONE)));
-        c.instances.disconnect(CONNECTION, true);
+        c.instances.disconnect(CONNECTION, ConnectionEnd.MOVED);
         pass(60);
 
         assertThat(reasons())
@@ -339,7 +341,7 @@ final class ServiceHistoryTest {
         done(
                 b.instances.register(
                         SCRIPT, carts, CONNECTION, List.of(Instance.at(carts, ONE.ip(), 81))));
-        b.instances.disconnect(CONNECTION, false);
+        b.instances.disconnect(CONNECTION, ConnectionEnd.ORDERLY);
         pass(1);
         for (Instance one :
                 List.of(
@@ -378,7 +380,7 @@ final class ServiceHistoryTest {
                         IntStream.rangeClosed(1, 101)
                                 .mapToObj(port -> Instance.at(ORDERS, ONE.ip(), port))
                                 .toList()));
-        a.instances.disconnect(CONNECTION, false);
+        a.instances.disconnect(CONNECTION, ConnectionEnd.ORDERLY);
 
         JsonObject found = get("instance/search?address=127.0.1.");
         assertThat(found.objects("gone")).hasSize(100);
@@ -413,7 +415,9 @@ final class ServiceHistoryTest {
             done(
                     node.state
                             .replica()
-                            .updateLiveNodes(new LiveNodes(peers, living, living.size() == 3)));
+                            .updateLiveNodes(
+                                    new LiveNodes(
+                                            peers, living, living.size() == 3, Partition.NONE)));
         }
     }
 

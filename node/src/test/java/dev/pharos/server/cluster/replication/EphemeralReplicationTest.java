@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.replication;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
@@ -10,6 +11,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
+import dev.pharos.core.naming.SilentClient;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.Digest;
 import dev.pharos.core.replication.LiveNodes;
@@ -236,7 +238,8 @@ final class EphemeralReplicationTest {
                                 _ -> CompletableFuture.failedStage(new AssertionError("asked")),
                                 half,
                                 network,
-                                () -> cluster));
+                                () -> cluster,
+                                _ -> FeatureLevel.CURRENT.number()));
     }
 
     private static Node node(NodeId id) {
@@ -342,6 +345,12 @@ final class EphemeralReplicationTest {
 
         @Override
         public void onWrites(Consumer<List<Delta>> hearing) {}
+
+        @Override
+        public void onSilence(Consumer<List<SilentClient>> listener) {}
+
+        @Override
+        public void acceptSilence(List<SilentClient> clients) {}
 
         @Override
         public CompletionStage<AppliedCommand> applyForwarded(EphemeralCommand command) {

@@ -6,6 +6,7 @@ import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Disconnect;
@@ -364,19 +365,17 @@ public final class InstanceService {
     }
 
     /**
-     * Removes the instances of a closed connection. Retries until that succeeds, because no client
-     * will send this request again.
-     *
-     * @param moves whether the client was asked to move to another node
+     * Reports a closed connection to the state machine. Retries until that succeeds, because no
+     * client will send this request again.
      */
-    public void disconnect(ClientId connection, boolean moves) {
+    public void disconnect(ClientId connection, ConnectionEnd end) {
         connections.remove(connection);
         if (ignoresDisconnects) {
             return;
         }
-        Runnable retry = () -> disconnect(connection, moves);
+        Runnable retry = () -> disconnect(connection, end);
         CompletionStage<Void> done =
-                writer.append(new Disconnect(connection, moves, runtime.steadyMillis()));
+                writer.append(new Disconnect(connection, end, runtime.steadyMillis()));
         done.exceptionally(
                 _ -> {
                     runtime.after(DISCONNECT_RETRY_DELAY, runtime.tasks(), retry);

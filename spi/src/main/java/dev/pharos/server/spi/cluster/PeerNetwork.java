@@ -1,5 +1,6 @@
 package dev.pharos.server.spi.cluster;
 
+import dev.pharos.core.contact.Partition;
 import dev.pharos.core.model.NodeId;
 import java.io.IOException;
 import java.time.Duration;
@@ -91,6 +92,25 @@ public interface PeerNetwork {
 
     /** Returns whether this node is currently connected to the peer. */
     boolean reaches(NodeId peer);
+
+    /**
+     * Returns the number of peers that have not answered for some seconds. A peer that refuses
+     * connections is not counted, because its process has stopped.
+     */
+    default int silentPeers() {
+        return 0;
+    }
+
+    /**
+     * Returns whether silent peers may still be serving clients, in a cluster of the given size.
+     */
+    default Partition partition(int clusterSize) {
+        int silent = silentPeers();
+        if (silent == 0) {
+            return Partition.NONE;
+        }
+        return 2 * silent > clusterSize ? Partition.CUT_OFF : Partition.PARTIAL;
+    }
 
     /**
      * Returns the name to show to operators for any node, including this node. The name is the

@@ -4,6 +4,7 @@ import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
+import dev.pharos.core.naming.SilentClient;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.Digest;
 import dev.pharos.core.replication.LiveNodes;
@@ -104,6 +105,15 @@ public interface EphemeralReplica {
 
     /** Calls {@code listener} with all writes of this node from now on, in order. */
     void onWrites(Consumer<List<Delta>> listener);
+
+    /**
+     * Calls {@code listener} with this node's silent clients, after each periodic check that finds
+     * any.
+     */
+    void onSilence(Consumer<List<SilentClient>> listener);
+
+    /** Records the silent clients that another node has reported. */
+    void acceptSilence(List<SilentClient> clients);
 
     /**
      * Returns when a client last failed over, which means that it lost its node and registered

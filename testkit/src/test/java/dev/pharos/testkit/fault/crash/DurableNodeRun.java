@@ -100,7 +100,12 @@ final class DurableNodeRun implements AutoCloseable {
     private StateMachines state() {
         StateSettings settings =
                 new StateSettings(
-                        512, Duration.ofDays(1), Duration.ofDays(1), true, Duration.ofDays(1));
+                        512,
+                        Duration.ofDays(1),
+                        Duration.ofDays(1),
+                        true,
+                        Duration.ofDays(1),
+                        Duration.ofMinutes(5));
         PushDispatcher dispatcher =
                 new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
         return new StateMachines(

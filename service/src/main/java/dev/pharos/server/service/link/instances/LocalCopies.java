@@ -5,6 +5,7 @@ import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceOverride;
@@ -122,6 +123,6 @@ final class LocalCopies {
 
     void close() {
         isClosed = true;
-        here.instances().disconnect(client, false);
+        here.instances().disconnect(client, ConnectionEnd.ORDERLY);
     }
 }

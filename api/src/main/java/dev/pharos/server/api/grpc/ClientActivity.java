@@ -1,0 +1,91 @@
+package dev.pharos.server.api.grpc;
+
+import dev.pharos.core.naming.ConnectionEnd;
+import java.time.Duration;
+
+/**
+ * Follows the messages of one client, to tell when the client is unusually silent, and why it has
+ * closed its connection.
+ *
+ * <p>Times are in nanoseconds on the monotonic clock. Any thread may ask about silence. Only the
+ * event loop of the connection may call the other methods.
+ */
+final class ClientActivity {
+    /**
+     * The SDKs check every 5 s whether they have been idle for 5 s, and then send a health check.
+     */
+    private static final long CHECK_INTERVAL_MIN = Duration.ofSeconds(5).toNanos();
+
+    private static final long CHECK_INTERVAL_MAX = 2 * CHECK_INTERVAL_MIN;
+
+    /** How late a message may be before the silence is unusual. */
+    private static final long TOLERANCE = Duration.ofSeconds(2).toNanos();
+
+    /** How long after an interruption or a goodbye a close still counts as its consequence. */
+    private static final long CONSEQUENCE = Duration.ofSeconds(10).toNanos();
+
+    private final long idleCheckNanos;
+    private volatile long heardNanos;
+    private volatile long patienceNanos;
+    private long checkIntervalNanos = CHECK_INTERVAL_MAX;
+    private boolean sendsHealthChecks;
+    private boolean wasHealthCheck;
+    private long interruptedNanos;
+    private long goodbyeNanos;
+
+    /**
+     * Starts to follow a new connection.
+     *
+     * @param idleCheck the silence after which the node asks the client for a sign of life
+     */
+    ClientActivity(Duration idleCheck, long nowNanos) {
+        this.idleCheckNanos = idleCheck.toNanos();
+        this.heardNanos = nowNanos;
+        this.patienceNanos = idleCheckNanos + TOLERANCE;
+        this.interruptedNanos = nowNanos - CONSEQUENCE;
+        this.goodbyeNanos = nowNanos - CONSEQUENCE;
+    }
+
+    /** Records a request or a response of the client. */
+    void record(boolean isHealthCheck, long nowNanos) {
+        sendsHealthChecks |= isHealthCheck;
+        long gap = nowNanos - heardNanos;
+        if (gap > usualGap() + TOLERANCE) {
+            interruptedNanos = nowNanos;
+        }
+        if (isHealthCheck && wasHealthCheck) {
+            checkIntervalNanos = Math.clamp(gap, CHECK_INTERVAL_MIN, CHECK_INTERVAL_MAX);
+        }
+        wasHealthCheck = isHealthCheck;
+        heardNanos = nowNanos;
+        patienceNanos = usualGap() + TOLERANCE;
+    }
+
+    private long usualGap() {
+        long untilCheck = wasHealthCheck ? checkIntervalNanos : CHECK_INTERVAL_MAX;
+        return sendsHealthChecks ? Math.min(untilCheck, idleCheckNanos) : idleCheckNanos;
+    }
+
+    /** Records that the client has ended its push stream, or has sent a GOAWAY frame. */
+    void recordGoodbye(long nowNanos) {
+        goodbyeNanos = nowNanos;
+    }
+
+    long heardNanos() {
+        return heardNanos;
+    }
+
+    boolean isUnusuallySilent(long nowNanos) {
+        return nowNanos - heardNanos > patienceNanos;
+    }
+
+    /** Classifies a close that the client or a proxy has made. */
+    ConnectionEnd classifyClose(long nowNanos) {
+        boolean isOrderly = nowNanos - goodbyeNanos < CONSEQUENCE;
+        if (nowNanos - interruptedNanos < CONSEQUENCE
+                || (isOrderly && isUnusuallySilent(nowNanos))) {
+            return ConnectionEnd.REPLACED;
+        }
+        return isOrderly ? ConnectionEnd.ORDERLY : ConnectionEnd.BROKEN;
+    }
+}

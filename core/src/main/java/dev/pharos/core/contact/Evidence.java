@@ -1,0 +1,31 @@
+package dev.pharos.core.contact;
+
+/**
+ * What a node knows about one lost client of one service.
+ *
+ * @param dueMillis the result of {@link RetentionRule#dueMillis}
+ * @param partition the partition behind which the client may still be alive
+ * @param extent how many providers were lost together with this client
+ * @param confirmed the number of the service's callable instances that are not affected by a loss
+ * @param callable the number of the service's callable instances, including the affected instances
+ */
+public record Evidence(
+        LossCause cause,
+        long dueMillis,
+        Partition partition,
+        Extent extent,
+        int confirmed,
+        int callable) {
+
+    /** How many providers were lost together. */
+    public enum Extent {
+        ALONE,
+        SEVERAL,
+
+        /** Several providers were lost, and this node may not have learned of all losses yet. */
+        GROWING,
+
+        /** More than half of all providers were lost. */
+        MOST
+    }
+}

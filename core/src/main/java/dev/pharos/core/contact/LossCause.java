@@ -1,0 +1,41 @@
+package dev.pharos.core.contact;
+
+/** How the contact with a client was lost. */
+public enum LossCause {
+    /** The heartbeats of an HTTP client are overdue. */
+    NO_HEARTBEAT,
+
+    /** A gRPC client is unusually silent, but its connection is still open. */
+    CONNECTION_SILENT,
+
+    /** The node has closed a connection, because the client did not respond. */
+    CONNECTION_TIMED_OUT,
+
+    /** A connection has ended without an orderly close. */
+    CONNECTION_BROKE,
+
+    /** A connection has ended, and the client is probably opening a new connection. */
+    RECONNECTING,
+
+    /** A connection has ended after the node asked the client to move to another node. */
+    MOVING,
+
+    /** The client's node has restarted. */
+    NODE_RESTARTED,
+
+    /** The client's node is unreachable, and the failover grace period is still running. */
+    NODE_AWAY,
+
+    /** The client's node is unreachable, and the failover grace period is over. */
+    NODE_UNREACHABLE;
+
+    /** Returns whether a connection has ended at a moment that the node could observe. */
+    public boolean isClose() {
+        return this == CONNECTION_BROKE || this == RECONNECTING || this == MOVING;
+    }
+
+    /** Returns whether the client's node has failed or restarted. */
+    public boolean isNodeFailure() {
+        return this == NODE_RESTARTED || this == NODE_AWAY || this == NODE_UNREACHABLE;
+    }
+}

@@ -1,0 +1,241 @@
+package dev.pharos.core.contact;
+
+import dev.pharos.core.contact.Evidence.Extent;
+import dev.pharos.core.model.ClientId;
+import dev.pharos.core.model.ServiceName;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+
+/**
+ * Counts the providers that were lost together, on all nodes. A provider counts once, even if it
+ * has several services or connections.
+ *
+ * <p>Each expiry check calls {@link #startRound}, then {@link #add} for each lost registration, and
+ * then {@link #count}.
+ */
+public final class LossCensus {
+    /** The number of providers from which a loss counts as shared. */
+    private static final int SEVERAL = 3;
+
+    /** Closes belong together if they are at most this far apart. */
+    private static final long CLOSE_SECONDS = 5;
+
+    /**
+     * Silences belong together if they begin at most this far apart. Clients send a message every 5
+     * to 10 seconds, so their last messages before a fault are spread over that time.
+     */
+    private static final long SILENCE_SECONDS = 10;
+
+    /**
+     * How long providers still count as lost after they have returned. Otherwise the slowest
+     * clients would look like lone clients at the end of a fault.
+     */
+    private static final long RETURNED_MILLIS = 30_000;
+
+    /** A node needs noticeable time to handle this many closes. */
+    private static final int WAVE_MIN = 50;
+
+    /** A wave of closes is over after this time without a further close. */
+    private static final long WAVE_GAP_MILLIS = 400;
+
+    private static final long NOT_YET = Long.MAX_VALUE;
+    private static final long SECOND_MILLIS = 1_000;
+
+    private final Map<ClientId, Entry> entries = new LinkedHashMap<>();
+    private Map<Endpoint, Entry> providers = new LinkedHashMap<>();
+    private final TreeMap<Long, Integer> lossesBySecond = new TreeMap<>();
+    private final TreeMap<Long, Integer> closesBySecond = new TreeMap<>();
+    private int localCloses;
+    private long lastCloseMillis = Long.MIN_VALUE;
+
+    /**
+     * A client that has registered a provider.
+     *
+     * @param service any service of the client
+     * @param isLocal whether this node owns the client
+     * @param isCounted false for an HTTP client that has never sent a heartbeat. Its silence says
+     *     nothing about the network.
+     */
+    public record Client(
+            ClientId id,
+            ServiceName service,
+            Endpoint endpoint,
+            boolean isLocal,
+            boolean isCounted) {}
+
+    /**
+     * The numbers of listed providers.
+     *
+     * @param connected the number of providers with a gRPC client
+     * @param connectedHere the number of providers with a gRPC client of this node
+     */
+    public record Fleet(int all, int connected, int connectedHere) {}
+
+    /** The second in which a loss began, and whether it began with a close or with silence. */
+    public record Onset(long second, boolean isClose) {
+        private long windowSeconds() {
+            return isClose ? CLOSE_SECONDS : SILENCE_SECONDS;
+        }
+    }
+
+    private static final class Entry {
+        private final Client client;
+        private final Onset onset;
+        private long closeSecond = NOT_YET;
+        private long returnedMillis = NOT_YET;
+        private boolean isSeen;
+
+        /** Whether the client is within the grace period after a failure of its node. */
+        private boolean isFailingOver;
+
+        /** Whether the loss is shared. It stays shared when the other providers are removed. */
+        private boolean isShared;
+
+        Entry(Client client, Loss loss) {
+            this.client = client;
+            this.onset = new Onset(second(loss), loss.cause().isClose());
+        }
+    }
+
+    private static long second(Loss loss) {
+        return Math.floorDiv(loss.sinceMillis(), SECOND_MILLIS);
+    }
+
+    /** Starts a round. A client that is not added in this round has returned or is gone. */
+    public void startRound() {
+        entries.values().forEach(entry -> entry.isSeen = false);
+    }
+
+    /**
+     * Records that a client is lost, or is still lost.
+     *
+     * @param isKept whether its instances are listed beyond their usual timeout
+     */
+    public void add(Client client, Loss loss, boolean isKept) {
+        Entry entry = entries.get(client.id());
+        if (entry == null || entry.returnedMillis != NOT_YET) {
+            entry = new Entry(client, loss);
+            entries.put(client.id(), entry);
+        }
+        entry.isSeen = true;
+        entry.isFailingOver = loss.cause().isNodeFailure() && !isKept;
+        if (loss.cause().isClose() && entry.closeSecond == NOT_YET) {
+            entry.closeSecond = second(loss);
+            lastCloseMillis = Math.max(lastCloseMillis, loss.sinceMillis());
+        }
+    }
+
+    /**
+     * Ends a round, and counts the losses.
+     *
+     * @param isListed tells whether a service lists a healthy instance at an endpoint
+     */
+    public void count(BiPredicate<ServiceName, Endpoint> isListed, long nowMillis) {
+        if (entries.isEmpty()) {
+            return;
+        }
+        recordReturns(isListed, nowMillis);
+        providers = new LinkedHashMap<>();
+        for (Entry entry : entries.values()) {
+            if (entry.client.isCounted()) {
+                providers.put(entry.client.endpoint(), entry);
+            }
+        }
+        lossesBySecond.clear();
+        closesBySecond.clear();
+        localCloses = 0;
+        for (Entry entry : providers.values()) {
+            lossesBySecond.merge(entry.onset.second(), 1, Integer::sum);
+            if (entry.closeSecond != NOT_YET) {
+                closesBySecond.merge(entry.closeSecond, 1, Integer::sum);
+                localCloses += entry.isSeen && entry.client.isLocal() ? 1 : 0;
+            }
+        }
+        for (Entry entry : entries.values()) {
+            entry.isShared = entry.isShared || together(entry.onset) >= SEVERAL;
+        }
+    }
+
+    /**
+     * Notes which clients have returned, and forgets the clients that no longer count. A client
+     * that fails over is forgotten when it returns, because the grace period already waits for the
+     * slower clients.
+     */
+    private void recordReturns(BiPredicate<ServiceName, Endpoint> isListed, long nowMillis) {
+        Map<Onset, Long> lastReturns = new LinkedHashMap<>();
+        for (Entry entry : entries.values()) {
+            if (!entry.isSeen
+                    && !entry.isFailingOver
+                    && entry.returnedMillis == NOT_YET
+                    && isListed.test(entry.client.service(), entry.client.endpoint())) {
+                entry.returnedMillis = nowMillis;
+            }
+            if (entry.returnedMillis != NOT_YET) {
+                lastReturns.merge(entry.onset, entry.returnedMillis, Math::max);
+            }
+        }
+        lastReturns.values().removeIf(at -> nowMillis - at > RETURNED_MILLIS);
+        entries.values()
+                .removeIf(
+                        entry ->
+                                entry.returnedMillis == NOT_YET
+                                        ? !entry.isSeen
+                                        : !lastReturns.containsKey(entry.onset));
+    }
+
+    private int together(Onset onset) {
+        long window = onset.windowSeconds();
+        TreeMap<Long, Integer> bySecond = onset.isClose() ? closesBySecond : lossesBySecond;
+        int sum = 0;
+        for (int count :
+                bySecond.subMap(onset.second() - window, onset.second() + window + 1).values()) {
+            sum += count;
+        }
+        return sum;
+    }
+
+    /** Returns when and how the loss of a client of this round began. */
+    public Onset onset(ClientId client) {
+        return entry(client).onset;
+    }
+
+    /** Returns whether a provider was lost at about this time, even if it has returned since. */
+    public boolean wasLostAround(Onset onset, Endpoint provider) {
+        Entry entry = providers.get(provider);
+        return entry != null
+                && Math.abs(entry.onset.second() - onset.second()) <= onset.windowSeconds();
+    }
+
+    /**
+     * Returns how many providers were lost together with a client of this round. Two providers
+     * count as several if they belong to the same service, or if no other provider exists.
+     *
+     * @param lostInService the number of affected instances in the client's service
+     */
+    public Extent extent(
+            ClientId client, int lostInService, Supplier<Fleet> fleet, long nowMillis) {
+        Entry entry = entry(client);
+        int together = together(entry.onset);
+        entry.isShared =
+                entry.isShared || (together == 2 && (lostInService > 1 || fleet.get().all() == 2));
+        if (!entry.isShared) {
+            return Extent.ALONE;
+        }
+        boolean isClose = entry.onset.isClose();
+        if (2 * together > (isClose ? fleet.get().connected() : fleet.get().all())) {
+            return Extent.MOST;
+        }
+        boolean isWave = together >= WAVE_MIN && nowMillis - WAVE_GAP_MILLIS < lastCloseMillis;
+        // If this node has lost all its clients, slower nodes may be about to report the same.
+        boolean isWholeNode = localCloses >= Math.max(SEVERAL, fleet.get().connectedHere());
+        return isClose && (isWave || isWholeNode) ? Extent.GROWING : Extent.SEVERAL;
+    }
+
+    private Entry entry(ClientId client) {
+        return Objects.requireNonNull(entries.get(client), "added in this round");
+    }
+}

@@ -1,0 +1,162 @@
+package dev.pharos.core.naming;
+
+import static dev.pharos.core.naming.GracePeriod.NEVER;
+
+import dev.pharos.core.contact.Loss;
+import dev.pharos.core.contact.LossCause;
+import dev.pharos.core.model.NodeId;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this node knows about the contact with the client of one registration. It is not replicated.
+ * Times are on the clock of {@link EphemeralCommand#atMillis}.
+ */
+final class ClientContact {
+    /** How long a report stays useful to a new owner. A node needs seconds to replace an owner. */
+    private static final long HANDOVER_MILLIS = 10_000;
+
+    /** How long the former owner of a silent client keeps reporting it to the new owner. */
+    private static final long FORMER_OWNER_MILLIS = 5_000;
+
+    /** The largest difference between the times at which two nodes get the same heartbeat. */
+    private static final long FORWARDING_MILLIS = 1_000;
+
+    private static final NodeId UNKNOWN_NODE = new NodeId("");
+
+    /** The time from which the heartbeat timeout counts. */
+    long lastHeardMillis;
+
+    /** The time of the last request of the client that has reached this node. */
+    long lastContactMillis = NEVER;
+
+    /** The time when the client reconnected and registered these instances again. */
+    long reconnectedMillis = NEVER;
+
+    /** How the client has lost its connection or its node, or null if it has lost neither. */
+    @Nullable Loss loss;
+
+    /** The client's node, if the registration came from another node. */
+    NodeId home = UNKNOWN_NODE;
+
+    /** Whether the client has registered over HTTP and has never sent a heartbeat. */
+    boolean isOneOff;
+
+    /** Not null while this node keeps the instances beyond their usual timeout. */
+    SilentClient.@Nullable Kept kept;
+
+    /** Whether an operator has asked to remove the unconfirmed instances. */
+    boolean isDismissed;
+
+    private @Nullable SilentClient report;
+    private long reportExpiryMillis = NEVER;
+
+    /** The time since which the client's heartbeats can reach this node. */
+    private long listeningSinceMillis = NEVER;
+
+    private long handOverUntilMillis = NEVER;
+
+    /** The time between the last two heartbeats. */
+    private long lastGapMillis;
+
+    ClientContact(long nowMillis) {
+        this.lastHeardMillis = nowMillis;
+    }
+
+    /** Records a heartbeat or a registration. */
+    void confirm(long atMillis) {
+        lastGapMillis = lastContactMillis == NEVER ? 0 : atMillis - lastContactMillis;
+        restartTimeout(atMillis);
+        lastContactMillis = lastHeardMillis;
+        loss = null;
+    }
+
+    /** Records that some node has had contact with the client. */
+    void restartTimeout(long atMillis) {
+        lastHeardMillis = Math.max(lastHeardMillis, atMillis);
+        isOneOff = false;
+        kept = null;
+        isDismissed = false;
+        report = null;
+        handOverUntilMillis = NEVER;
+    }
+
+    /**
+     * Starts to wait for heartbeats, after a pause or as the client's new owner. The timeout starts
+     * again, unless the former owner has reported since when the client is silent.
+     */
+    void startListening(long nowMillis) {
+        listeningSinceMillis = nowMillis;
+        lastHeardMillis = Math.max(lastHeardMillis, nowMillis);
+        if (report != null && nowMillis - reportExpiryMillis < HANDOVER_MILLIS) {
+            lastHeardMillis = report.sinceMillis();
+        }
+    }
+
+    /** Records that another node has become the owner of the client. */
+    void stopListening(HeartbeatPolicy policy, long nowMillis) {
+        kept = null;
+        if (isOverdue(policy, nowMillis)) {
+            handOverUntilMillis = nowMillis + FORMER_OWNER_MILLIS;
+        }
+    }
+
+    boolean isHandingOver(long nowMillis) {
+        return nowMillis < handOverUntilMillis;
+    }
+
+    /** Stores a report, unless this node has had later contact with the client. */
+    void accept(SilentClient silent, long expiryMillis) {
+        if (lastContactMillis <= silent.sinceMillis() + FORWARDING_MILLIS) {
+            report = silent;
+            reportExpiryMillis = expiryMillis;
+            isOneOff = silent.isOneOff();
+            lastHeardMillis = silent.sinceMillis();
+        }
+    }
+
+    /** Returns the current report of another node, or null if no node reports the client. */
+    @Nullable SilentClient report(long nowMillis) {
+        return nowMillis < reportExpiryMillis ? report : null;
+    }
+
+    /** Returns whether the timeout counts from a restart, because no better time is known. */
+    boolean isRestored() {
+        return hasLoss(LossCause.NODE_RESTARTED) && report == null;
+    }
+
+    boolean hasLoss(LossCause cause) {
+        return loss != null && loss.cause() == cause;
+    }
+
+    /**
+     * Returns whether a heartbeat is missing. Uses the client's real interval if that is longer
+     * than the announced interval, as it is for many scripts.
+     */
+    boolean isOverdue(HeartbeatPolicy policy, long nowMillis) {
+        long gapMillis = lastGapMillis < policy.timeoutMillis() ? lastGapMillis : 0;
+        return nowMillis - lastHeardMillis > patienceMillis(policy, gapMillis);
+    }
+
+    /**
+     * Returns the end of the heartbeat timeout. A new owner waits at least for the next heartbeat,
+     * because the former owner may have received a heartbeat after its last report.
+     */
+    long deadlineMillis(HeartbeatPolicy policy) {
+        return Math.max(
+                        lastHeardMillis + policy.healthyMillis(),
+                        listeningSinceMillis + patienceMillis(policy, 0))
+                + 1;
+    }
+
+    private static long patienceMillis(HeartbeatPolicy policy, long gapMillis) {
+        long interval = policy.intervalMillis();
+        return Math.min(Math.max(interval, gapMillis) + interval / 2, policy.healthyMillis());
+    }
+
+    NamingState.Heartbeats heartbeats() {
+        return new NamingState.Heartbeats(
+                lastHeardMillis,
+                lastContactMillis == NEVER ? Optional.empty() : Optional.of(lastContactMillis));
+    }
+}

@@ -1,0 +1,22 @@
+package dev.pharos.core.naming;
+
+/** How the connection of a gRPC client has ended. */
+public enum ConnectionEnd {
+    /** The client has announced the close, or it is no longer allowed to connect. */
+    ORDERLY,
+
+    /** The connection has ended without notice. The client or a proxy may have been killed. */
+    BROKEN,
+
+    /** This node has closed the connection, because the client did not respond. */
+    TIMED_OUT,
+
+    /**
+     * The client has closed the connection just after an interruption. A client does that when it
+     * replaces a connection that has failed its health check.
+     */
+    REPLACED,
+
+    /** This node had asked the client to move to another node. */
+    MOVED
+}

@@ -1,0 +1,85 @@
+package dev.pharos.core.naming;
+
+import dev.pharos.core.contact.Loss;
+import dev.pharos.core.contact.LossCause;
+import dev.pharos.core.contact.LossCensus;
+import dev.pharos.core.model.ClientId;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A registration whose client is silent, or has lost its connection or its node. */
+record LostRegistration(
+        ServiceState service, ClientId client, ClientRegistration registration, Loss loss) {
+
+    ClientContact contact() {
+        return registration.contact;
+    }
+
+    /**
+     * Returns whether this node decides when the instances leave. Each node decides for itself
+     * about the clients of an unreachable node.
+     */
+    boolean isJudgedHere() {
+        return registration.owned || loss.cause() == LossCause.NODE_UNREACHABLE;
+    }
+
+    /** Returns why this node or the client's owner keeps the instances as unconfirmed. */
+    Optional<SilentClient.Kept> kept(long nowMillis) {
+        return isJudgedHere()
+                ? Optional.ofNullable(contact().kept)
+                : Optional.ofNullable(contact().report(nowMillis)).flatMap(SilentClient::kept);
+    }
+
+    Stream<UnconfirmedInstance> unconfirmed(long nowMillis) {
+        return kept(nowMillis).stream()
+                .flatMap(kept -> registration.instances.stream().map(one -> show(one, kept)));
+    }
+
+    private UnconfirmedInstance show(Instance instance, SilentClient.Kept kept) {
+        return new UnconfirmedInstance(
+                service.name,
+                instance.address(),
+                kept.reason(),
+                loss.sinceMillis(),
+                kept.untilMillis());
+    }
+
+    SilentClient toReport() {
+        return new SilentClient(
+                service.name,
+                client,
+                loss.sinceMillis(),
+                contact().isOneOff,
+                Optional.ofNullable(contact().kept));
+    }
+
+    void addTo(LossCensus census, long nowMillis) {
+        var member =
+                new LossCensus.Client(
+                        client,
+                        service.name,
+                        registration.endpoint(),
+                        registration.owned,
+                        !contact().isOneOff);
+        census.add(member, loss, kept(nowMillis).isPresent());
+    }
+
+    /**
+     * Returns whether the client has reconnected, and has registered the same addresses again.
+     *
+     * <p>Normally, the new registration removes this registration at once. Both exist only if the
+     * client's new node did not yet know about the loss.
+     */
+    boolean isTakenOver() {
+        return !registration.sendsHeartbeats
+                && service.isShared(registration)
+                && service.ephemeral.values().stream().anyMatch(this::isReplacedBy);
+    }
+
+    private boolean isReplacedBy(ClientRegistration other) {
+        return other.order > registration.order
+                && other.contact.loss == null
+                && !other.sendsHeartbeats
+                && other.addresses().equals(registration.addresses());
+    }
+}

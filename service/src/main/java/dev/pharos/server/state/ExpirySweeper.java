@@ -1,0 +1,194 @@
+package dev.pharos.server.state;
+
+import dev.pharos.core.contact.Endpoint;
+import dev.pharos.core.contact.PortProbes;
+import dev.pharos.core.contact.PortState;
+import dev.pharos.core.model.ClientId;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.EphemeralCommand;
+import dev.pharos.core.naming.ExpiryCheck;
+import dev.pharos.core.naming.GracePeriod;
+import dev.pharos.core.naming.NamingState;
+import dev.pharos.core.naming.UnconfirmedInstance;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.naming.Prober;
+import dev.pharos.server.spi.naming.SilentConnections;
+import dev.pharos.server.spi.naming.UnconfirmedInstances;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the {@link ExpiryCheck}, and connects it to the clock, the sockets and the other nodes. */
+final class ExpirySweeper implements UnconfirmedInstances {
+    private static final Logger LOG = LoggerFactory.getLogger(NamingStateMachine.class);
+
+    /** The pause before an extra check, while a verdict is open. */
+    private static final Duration HURRIED = Duration.ofMillis(160);
+
+    private final NodeRuntime runtime;
+    private final StateSettings settings;
+    private final NamingState state;
+    private final SingleWriterQueue queue;
+    private final NamingReplica replica;
+    private final SuspensionDetector suspensions;
+    private boolean isGraceProlonged;
+    private final AtomicBoolean isHurrying = new AtomicBoolean();
+    private volatile boolean isStarted;
+    private volatile Optional<InstanceProber> prober = Optional.empty();
+    private volatile Optional<SilentConnections> connections = Optional.empty();
+    private volatile List<UnconfirmedInstance> unconfirmed = List.of();
+
+    ExpirySweeper(
+            NodeRuntime runtime,
+            StateSettings settings,
+            NamingState state,
+            SingleWriterQueue queue,
+            NamingReplica replica) {
+        this.runtime = runtime;
+        this.settings = settings;
+        this.state = state;
+        this.queue = queue;
+        this.replica = replica;
+        this.suspensions = new SuspensionDetector(settings.sweepInterval());
+    }
+
+    /**
+     * Starts the periodic check. All timeouts start now, because the node could not receive
+     * heartbeats earlier.
+     */
+    void start() {
+        long now = runtime.steadyMillis();
+        var _ = queue.postVoid(() -> restartTimeouts(now));
+        var _ = suspensions.tick(now);
+        isStarted = true;
+        runtime.every(settings.sweepInterval(), queue.loop(), this::sweep);
+    }
+
+    void observe(Prober ports, SilentConnections clients) {
+        prober = Optional.of(new InstanceProber(ports));
+        connections = Optional.of(clients);
+    }
+
+    @Override
+    public List<UnconfirmedInstance> list() {
+        return unconfirmed;
+    }
+
+    @Override
+    public CompletionStage<List<UnconfirmedInstance>> remove(Optional<ServiceName> service) {
+        long now = runtime.steadyMillis();
+        return queue.post(() -> state.expiry().dismiss(service, now))
+                .thenCompose(dismissed -> check(now).thenApply(_ -> dismissed));
+    }
+
+    /** Schedules an extra check if a verdict is open. Call this only from the queue's writer. */
+    void hurryIfUndecided() {
+        if (isStarted && state.expiry().isUndecided() && isHurrying.compareAndSet(false, true)) {
+            runtime.after(
+                    HURRIED,
+                    queue.loop(),
+                    () -> {
+                        isHurrying.set(false);
+                        long now = runtime.steadyMillis();
+                        if (!suspensions.isResuming(now)) {
+                            var _ = check(now);
+                        }
+                    });
+        }
+    }
+
+    /** Restarts the heartbeat timeouts of all clients. */
+    private void restartTimeouts(long nowMillis) {
+        state.ephemeral().restartTimeouts(nowMillis);
+        state.ephemeral().keepRestored(new GracePeriod(nowMillis, settings.grace().toMillis()));
+    }
+
+    /**
+     * Runs the periodic check. If this process has just been paused, restarts all timeouts instead,
+     * because the node could not receive heartbeats.
+     */
+    private void sweep() {
+        long now = runtime.steadyMillis();
+        OptionalLong stoodStill = suspensions.tick(now);
+        if (stoodStill.isPresent()) {
+            LOG.warn(
+                    "this node was paused for {} ms and could not receive heartbeats, so it"
+                            + " restarts all heartbeat timeouts",
+                    stoodStill.getAsLong());
+        }
+        if (suspensions.isResuming(now)) {
+            // For a few seconds after a pause, the node ignores heartbeats, because they may be
+            // old. Keep restarting the timeouts during that time, so that no live client expires.
+            var _ = queue.postVoid(() -> restartTimeouts(now));
+        } else {
+            var _ = check(now).thenAccept(_ -> report(now));
+        }
+    }
+
+    /** Runs the check, and repeats it until it has made all its changes. */
+    private CompletionStage<Boolean> check(long nowMillis) {
+        return queue.post(() -> checkOnce(nowMillis))
+                .thenCompose(
+                        isComplete ->
+                                isComplete
+                                        ? CompletableFuture.completedStage(true)
+                                        : queue.onLoop(() -> check(nowMillis)));
+    }
+
+    private boolean checkOnce(long nowMillis) {
+        Map<ClientId, Long> silentSince = new TreeMap<>();
+        connections
+                .map(SilentConnections::findSilent)
+                .orElse(Map.of())
+                .forEach((client, time) -> silentSince.put(client, nowMillis - time.toMillis()));
+        state.ephemeral().updateSilentConnections(silentSince, nowMillis);
+        replica.apply(new EphemeralCommand.Sweep(nowMillis));
+        unconfirmed = state.expiry().unconfirmed(nowMillis);
+        state.expiry().probes().takeDue(nowMillis).forEach(this::probe);
+        List<ClientId> replaced = state.ephemeral().drainReplacedConnections();
+        if (!replaced.isEmpty()) {
+            connections.ifPresent(open -> open.closeReplaced(replaced));
+        }
+        logProlongedGrace(nowMillis);
+        return state.isSweepComplete();
+    }
+
+    private void probe(Endpoint at) {
+        PortProbes probes = state.expiry().probes();
+        var _ =
+                prober.map(ports -> ports.probe(at))
+                        .orElse(CompletableFuture.completedStage(PortState.UNKNOWN))
+                        .thenCompose(result -> queue.postVoid(() -> probes.record(at, result)));
+    }
+
+    private void report(long nowMillis) {
+        var _ = queue.postVoid(() -> replica.reportSilence(state.expiry().reports(nowMillis)));
+    }
+
+    private void logProlongedGrace(long nowMillis) {
+        boolean wasProlonged = isGraceProlonged;
+        isGraceProlonged = state.ephemeral().isRestartGraceProlonged(nowMillis);
+        if (isGraceProlonged && !wasProlonged) {
+            LOG.info(
+                    "this node has restarted, and its clients are still reconnecting. The instances"
+                            + " of these clients are kept for longer than usual, even if some of"
+                            + " them are dead");
+        }
+    }
+
+    /**
+     * Returns whether this process has just resumed after a pause. A heartbeat that is read now may
+     * have been sent long ago, by a client that has since stopped.
+     */
+    boolean isResuming() {
+        return suspensions.isResuming(runtime.steadyMillis());
+    }
+}
