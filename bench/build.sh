@@ -16,6 +16,8 @@ if [ ! -f "$lib/built" ] || [ -n "$(find "$top/bench/pom.xml" "$top/bench/src" \
 fi
 # Nodes have no login for clients, so they listen on loopback alone.
 export SERVER_ADDRESS=127.0.0.1
+# The workloads register made-up addresses, which a node must never contact.
+export PHAROS_REGISTRY_ALLOWED_NETWORKS=127.0.0.0/8,::1
 # The first start builds the node, so that the build time is not part of any measurement.
 echo "preparing a node, which takes minutes if its sources have changed ..."
 folder=$(mktemp -d)

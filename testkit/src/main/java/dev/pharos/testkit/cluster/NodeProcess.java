@@ -227,8 +227,8 @@ public final class NodeProcess implements TestNode {
         command.addAll(site.flags());
         command.addAll(List.of(build.main(), "start", "--port", String.valueOf(site.port())));
         command.addAll(List.of("--data", folder.resolve("data").toString()));
-        if (isCurrent) {
-            // Earlier releases lack these settings; their tests register loopback addresses only.
+        if (build.limitsNetworks()) {
+            // Tests register made-up addresses, which a node must never contact.
             command.add("--set=pharos.registry.allowed-networks=" + AllowedNetworks.LOOPBACK);
             command.add("--set=pharos.webhooks.allowed-networks=" + AllowedNetworks.LOOPBACK);
         }

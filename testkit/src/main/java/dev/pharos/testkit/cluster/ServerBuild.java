@@ -9,8 +9,14 @@ import java.util.stream.Collectors;
  * The classes that a node runs from.
  *
  * @param main the class that starts a node
+ * @param limitsNetworks whether the build has the settings for allowed networks. Only the first two
+ *     releases lack them, so tests of those releases must register only loopback addresses.
  */
-public record ServerBuild(String classpath, String main) {
+public record ServerBuild(String classpath, String main, boolean limitsNetworks) {
+    public ServerBuild(String classpath, String main) {
+        this(classpath, main, true);
+    }
+
     /** Returns the build under test: this process's classpath without tests and the testkit. */
     public static ServerBuild current() {
         String own =

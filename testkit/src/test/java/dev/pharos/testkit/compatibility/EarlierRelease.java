@@ -77,7 +77,7 @@ public enum EarlierRelease {
         assertThat(result).as(messages.toString(UTF_8)).isZero();
         Path resources = sources.resolve("server/src/main/resources");
         String classpath = String.join(File.pathSeparator, "" + classes, "" + resources, libraries);
-        return new ServerBuild(classpath, main);
+        return new ServerBuild(classpath, main, compareTo(THIRD) >= 0);
     }
 
     /**
