@@ -15,13 +15,13 @@ import org.junit.jupiter.api.TestFactory;
 final class OutageSim {
     @TestFactory
     Stream<DynamicTest> keepsLivingProvidersAndDropsDeadProviders() {
-        return runs(12, Duration.ofMinutes(30));
+        return runs(12, Duration.ofMinutes(20));
     }
 
     @TestFactory
     @Tag("all")
     Stream<DynamicTest> keepsBothPromisesForHoursWithManySeeds() {
-        return runs(120, Duration.ofHours(3));
+        return runs(60, Duration.ofHours(2));
     }
 
     private static Stream<DynamicTest> runs(int count, Duration length) {

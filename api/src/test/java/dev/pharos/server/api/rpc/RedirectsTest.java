@@ -7,6 +7,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.Readiness;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ClusterView.Cluster;
 import dev.pharos.server.spi.cluster.ClusterView.Node;
@@ -30,6 +31,7 @@ final class RedirectsTest {
     private static final Node THIS =
             node("10.0.0.1", SELF, PeerLiveness.UP, MOMENT, RaftRole.CANDIDATE, Optional.empty());
 
+    private boolean isCutOff;
     private final ManualRuntime runtime = new ManualRuntime();
     private Optional<Fault> unreadyReason = Optional.empty();
 
@@ -142,6 +144,36 @@ final class RedirectsTest {
         assertThat(redirects.progress()).isEqualTo(new MoveProgress(true, 1));
     }
 
+    @Test
+    void letsClientsLookForABetterNodeWhileItIsCutOff() {
+        Redirects redirects = redirects(THIS);
+        redirects.start(_ -> {});
+        List<RecordingClient> all =
+                Stream.generate(() -> connect(redirects, "host")).limit(400).toList();
+        all.forEach(client -> client.onReset = () -> redirects.disconnected(client));
+        isCutOff = true;
+        steps(50);
+        assertThat(all).allMatch(client -> client.targets.equals(List.of("any")));
+    }
+
+    @Test
+    void leavesMostClientsAloneIfTheFirstFindNoBetterNode() {
+        Redirects redirects = redirects(THIS);
+        redirects.start(_ -> {});
+        List<RecordingClient> all =
+                Stream.generate(() -> connect(redirects, "host")).limit(400).toList();
+        for (RecordingClient client : all) {
+            client.onReset =
+                    () -> {
+                        connect(redirects, "host");
+                        redirects.disconnected(client);
+                    };
+        }
+        isCutOff = true;
+        steps(400);
+        assertThat(all).filteredOn(client -> !client.targets.isEmpty()).hasSize(30);
+    }
+
     private void steps(int count) {
         for (int i = 0; i < count; i++) {
             runtime.pass(Duration.ofMillis(250));
@@ -231,7 +263,20 @@ final class RedirectsTest {
     private Redirects redirects(Node... nodes) {
         ClusterView view =
                 () -> new Cluster(SELF, false, Optional.of("c"), List.of(nodes), Optional.empty());
-        return new Redirects(runtime, view, () -> unreadyReason);
+        return new Redirects(
+                runtime,
+                view,
+                new Readiness() {
+                    @Override
+                    public Optional<Fault> unreadyReason() {
+                        return unreadyReason;
+                    }
+
+                    @Override
+                    public boolean isCutOff() {
+                        return isCutOff;
+                    }
+                });
     }
 
     private static RecordingClient connect(Redirects redirects, String origin) {

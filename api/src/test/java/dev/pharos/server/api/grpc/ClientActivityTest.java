@@ -1,0 +1,62 @@
+package dev.pharos.server.api.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.core.naming.ConnectionEnd;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class ClientActivityTest {
+    private final ClientActivity activity = new ClientActivity(Duration.ofSeconds(20), 0);
+
+    @Test
+    void noticesOneMissingHealthCheck() {
+        checksAt(5, 10);
+        assertThat(activity.isUnusuallySilent(second(17))).isFalse();
+        assertThat(activity.isUnusuallySilent(second(18))).isTrue();
+    }
+
+    @Test
+    void expectsTheNextHealthCheckLaterAfterARequest() {
+        checksAt(5, 10);
+        activity.record(false, second(11));
+        assertThat(activity.isUnusuallySilent(second(21))).isFalse();
+    }
+
+    @Test
+    void acceptsLongSilenceFromAClientWithoutHealthChecks() {
+        activity.record(false, second(1));
+        assertThat(activity.isUnusuallySilent(second(22))).isFalse();
+        assertThat(activity.isUnusuallySilent(second(24))).isTrue();
+    }
+
+    @Test
+    void tellsAShutdownFromAKill() {
+        checksAt(5, 10);
+        assertThat(activity.classifyClose(second(12))).isEqualTo(ConnectionEnd.BROKEN);
+        activity.recordGoodbye(second(12));
+        assertThat(activity.classifyClose(second(12))).isEqualTo(ConnectionEnd.ORDERLY);
+    }
+
+    @Test
+    void takesACloseAfterAnInterruptionForAReconnect() {
+        checksAt(5, 10, 55, 55);
+        activity.recordGoodbye(second(56));
+        assertThat(activity.classifyClose(second(56))).isEqualTo(ConnectionEnd.REPLACED);
+    }
+
+    @Test
+    void doesNotWaitForAFrozenClientThatIsKilled() {
+        checksAt(5, 10);
+        assertThat(activity.classifyClose(second(30))).isEqualTo(ConnectionEnd.BROKEN);
+    }
+
+    private void checksAt(int... seconds) {
+        IntStream.of(seconds).forEach(at -> activity.record(true, second(at)));
+    }
+
+    private static long second(int number) {
+        return Duration.ofSeconds(number).toNanos();
+    }
+}

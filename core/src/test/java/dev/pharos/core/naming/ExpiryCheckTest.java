@@ -1,0 +1,220 @@
+package dev.pharos.core.naming;
+
+import static dev.pharos.core.naming.ConnectionEnd.BROKEN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.core.contact.Endpoint;
+import dev.pharos.core.contact.Partition;
+import dev.pharos.core.contact.PortState;
+import dev.pharos.core.contact.RetentionRule;
+import dev.pharos.core.model.ClientId;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.EphemeralCommand.Disconnect;
+import dev.pharos.core.naming.EphemeralCommand.Register;
+import dev.pharos.core.naming.EphemeralCommand.Renew;
+import dev.pharos.core.naming.EphemeralCommand.Sweep;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The rule for lost clients on one node. Each letter is the address of one provider. */
+final class ExpiryCheckTest {
+    private static final ServiceName ORDERS = new ServiceName(Namespace.PUBLIC, "g", "orders");
+    private static final ServiceName OTHER = new ServiceName(Namespace.PUBLIC, "g", "other");
+    private static final long MAX = 300_000;
+
+    private NamingState state = new NamingState(10 * MAX, true, new RetentionRule(MAX));
+    private final List<Endpoint> probed = new ArrayList<>();
+    private PortState ports = PortState.UNKNOWN;
+    private long now;
+
+    @Test
+    void keepsProvidersThatAreLostTogetherForTheLongestTime() {
+        connect(ORDERS, "abc");
+        close(BROKEN, "abc");
+        assertThat(callableAfter(MAX)).isEqualTo("abc");
+        assertThat(state.expiry().unconfirmed(now))
+                .hasSize(3)
+                .allMatch(one -> one.untilMillis() - MAX < 1_000);
+        assertThat(callableAfter(1_000)).isEmpty();
+        assertThat(state.expiry().unconfirmed(now)).isEmpty();
+    }
+
+    @Test
+    void keepsNothingIfTheProtectionIsOff() {
+        state = new NamingState(MAX, true, new RetentionRule(0));
+        connect(ORDERS, "abc");
+        beat("xyz");
+        close(BROKEN, "abc");
+        assertThat(callableAfter(0)).isEqualTo("xyz");
+        assertThat(callableAfter(15_100)).isEmpty();
+        assertThat(probed).isEmpty();
+    }
+
+    @Test
+    void removesAfterAnOrderlyCloseAtOnceDuringAFault() {
+        connect(ORDERS, "abcd");
+        close(BROKEN, "abc");
+        close(ConnectionEnd.ORDERLY, "d");
+        assertThat(callableAfter(0)).isEqualTo("abc");
+    }
+
+    @Test
+    void countsAnApplicationWithSeveralConnectionsAsOneClient() {
+        for (String connection : List.of("x", "y", "z")) {
+            register(ORDERS, ClientId.connection(connection), "a");
+        }
+        close(BROKEN, "xyz");
+        assertThat(callableAfter(500)).isEmpty();
+        assertThat(probed).isEmpty();
+    }
+
+    @Test
+    void keepsBothProvidersOfASmallService() {
+        connect(OTHER, "uvwxyz");
+        connect(ORDERS, "ab");
+        close(BROKEN, "ab");
+        assertThat(callableAfter(60_000)).isEqualTo("ab");
+    }
+
+    @Test
+    void removesKeptProvidersWhenEnoughNewProvidersHaveStarted() {
+        connect(ORDERS, "abc");
+        close(BROKEN, "abc");
+        connect(ORDERS, "xy");
+        assertThat(callableAfter(10_000)).isEqualTo("abcxy");
+        connect(ORDERS, "z");
+        assertThat(callableAfter(100)).isEqualTo("xyz");
+    }
+
+    @Test
+    void removesTwoThirdsOfAServiceOnlyIfTheirPortsDoNotAnswer() {
+        connect(OTHER, "uvwxyz");
+        connect(ORDERS, "abc");
+        ports = PortState.ACCEPTS;
+        close(ConnectionEnd.TIMED_OUT, "ab");
+        assertThat(callableAfter(10_000)).isEqualTo("abc");
+        ports = PortState.NO_ANSWER;
+        assertThat(callableAfter(4_000)).isEqualTo("c");
+    }
+
+    @Test
+    void removesAProviderThatDiesDuringTheFault() {
+        connect(ORDERS, "abc");
+        ports = PortState.ACCEPTS;
+        close(BROKEN, "abc");
+        assertThat(callableAfter(60_000)).isEqualTo("abc");
+        ports = PortState.REFUSES;
+        assertThat(callableAfter(2_000)).isEmpty();
+    }
+
+    @Test
+    void waitsHalfAMinuteForTheSlowestClient() {
+        connect(ORDERS, "abc");
+        close(BROKEN, "abc");
+        register(ORDERS, ClientId.connection("new a"), "a");
+        register(ORDERS, ClientId.connection("new b"), "b");
+        assertThat(callableAfter(30_000)).isEqualTo("abc");
+        assertThat(callableAfter(1_000)).isEqualTo("ab");
+    }
+
+    @Test
+    void neitherKeepsNorProbesInstancesThatNeverSentAHeartbeat() {
+        state.expiry().partitions().record(Partition.CUT_OFF, now);
+        List.of("a", "b", "c").forEach(ip -> register(ORDERS, address(ip), ip));
+        assertThat(callableAfter(15_100)).isEmpty();
+        assertThat(probed).isEmpty();
+    }
+
+    @Test
+    void doesNotTakeSlowScriptsForAFault() {
+        beat("abcd");
+        for (int round = 0; round < 7; round++) {
+            callableAfter(12_000);
+            for (String ip : (round < 6 ? "abcd" : "bcd").split("")) {
+                state.apply(new Renew(ORDERS, address(ip), now));
+            }
+        }
+        assertThat(callableAfter(3_100)).isEqualTo("bcd");
+        assertThat(probed).isEmpty();
+    }
+
+    @Test
+    void stopsBlamingANodeThatHasBeenUnreachableForLong() {
+        state.expiry().partitions().record(Partition.PARTIAL, now);
+        beat("a");
+        assertThat(callableAfter(MAX)).isEqualTo("a");
+        beat("a");
+        assertThat(callableAfter(15_100)).isEmpty();
+    }
+
+    @Test
+    void letsAnOperatorRemoveTheUnconfirmedInstancesOfOneService() {
+        connect(OTHER, "xy");
+        connect(ORDERS, "ab");
+        beat("c");
+        close(BROKEN, "abxy");
+        assertThat(callableAfter(20_000)).isEqualTo("abc");
+        assertThat(state.expiry().dismiss(Optional.of(ORDERS), now)).hasSize(3);
+        assertThat(callableAfter(100)).isEmpty();
+        assertThat(state.expiry().unconfirmed(now)).hasSize(2);
+    }
+
+    @Test
+    void closesASilentConnectionWhoseAddressIsRegisteredAgain() {
+        connect(ORDERS, "a");
+        state.ephemeral().updateSilentConnections(Map.of(ClientId.connection("a"), 0L), now);
+        register(ORDERS, ClientId.connection("new"), "a");
+        assertThat(state.ephemeral().drainReplacedConnections())
+                .containsExactly(ClientId.connection("a"));
+        state.apply(new EphemeralCommand.Deregister(ORDERS, ClientId.connection("new"), now));
+        assertThat(callableAfter(0)).isEmpty();
+    }
+
+    private void connect(ServiceName service, String providers) {
+        for (String ip : providers.split("")) {
+            register(service, ClientId.connection(ip), ip);
+        }
+    }
+
+    private void beat(String providers) {
+        for (String ip : providers.split("")) {
+            register(ORDERS, address(ip), ip);
+            state.apply(new Renew(ORDERS, address(ip), now));
+        }
+    }
+
+    private static ClientId address(String ip) {
+        return ClientId.address(ip, 80, true);
+    }
+
+    private void register(ServiceName service, ClientId client, String ip) {
+        List<Instance> instances = List.of(Instance.at(service, ip, 80));
+        state.apply(new Register(service, client, instances, client.isEphemeralAddress(), now));
+    }
+
+    private void close(ConnectionEnd end, String connections) {
+        for (String id : connections.split("")) {
+            state.apply(new Disconnect(ClientId.connection(id), end, now));
+        }
+    }
+
+    private String callableAfter(long millis) {
+        for (long left = millis; left > 0; left -= 100) {
+            now += 100;
+            state.apply(new Sweep(now));
+            for (Endpoint port : state.expiry().probes().takeDue(now)) {
+                probed.add(port);
+                state.expiry().probes().record(port, ports);
+            }
+        }
+        return state.view(ORDERS).orElseThrow().instances().stream()
+                .filter(Instance::isCallable)
+                .map(Instance::ip)
+                .sorted()
+                .reduce("", String::concat);
+    }
+}
