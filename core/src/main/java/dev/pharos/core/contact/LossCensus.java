@@ -36,6 +36,12 @@ public final class LossCensus {
      */
     private static final long RETURNED_MILLIS = 30_000;
 
+    /**
+     * The time in which clients register again after a failure of their node, if nothing else is
+     * wrong.
+     */
+    private static final long FAILOVER_MILLIS = 10_000;
+
     /** A node needs noticeable time to handle this many closes. */
     private static final int WAVE_MIN = 50;
 
@@ -89,7 +95,7 @@ public final class LossCensus {
         private long returnedMillis = NOT_YET;
         private boolean isSeen;
 
-        /** Whether the client is within the grace period after a failure of its node. */
+        /** Whether the client has lost its node less than {@link #FAILOVER_MILLIS} ago. */
         private boolean isFailingOver;
 
         /** Whether the loss is shared. It stays shared when the other providers are removed. */
@@ -110,19 +116,17 @@ public final class LossCensus {
         entries.values().forEach(entry -> entry.isSeen = false);
     }
 
-    /**
-     * Records that a client is lost, or is still lost.
-     *
-     * @param isKept whether its instances are listed beyond their usual timeout
-     */
-    public void add(Client client, Loss loss, boolean isKept) {
+    /** Records that a client is lost, or is still lost. */
+    public void add(Client client, Loss loss, long nowMillis) {
         Entry entry = entries.get(client.id());
         if (entry == null || entry.returnedMillis != NOT_YET) {
             entry = new Entry(client, loss);
             entries.put(client.id(), entry);
         }
         entry.isSeen = true;
-        entry.isFailingOver = loss.cause().isNodeFailure() && !isKept;
+        entry.isFailingOver =
+                loss.cause().isNodeFailure()
+                        && nowMillis - entry.onset.second() * SECOND_MILLIS < FAILOVER_MILLIS;
         if (loss.cause().isClose() && entry.closeSecond == NOT_YET) {
             entry.closeSecond = second(loss);
             lastCloseMillis = Math.max(lastCloseMillis, loss.sinceMillis());
@@ -162,8 +166,7 @@ public final class LossCensus {
 
     /**
      * Notes which clients have returned, and forgets the clients that no longer count. A client
-     * that fails over is forgotten when it returns, because the grace period already waits for the
-     * slower clients.
+     * that fails over promptly is forgotten at once, because its way to the nodes evidently works.
      */
     private void recordReturns(BiPredicate<ServiceName, Endpoint> isListed, long nowMillis) {
         Map<Onset, Long> lastReturns = new LinkedHashMap<>();

@@ -56,7 +56,7 @@ final class ClientContact {
 
     private long handOverUntilMillis = NEVER;
 
-    /** The time between the last two heartbeats. */
+    /** The time between the last two heartbeats, or 0 if this node may have missed a heartbeat. */
     private long lastGapMillis;
 
     ClientContact(long nowMillis) {
@@ -65,7 +65,7 @@ final class ClientContact {
 
     /** Records a heartbeat or a registration. */
     void confirm(long atMillis) {
-        lastGapMillis = lastContactMillis == NEVER ? 0 : atMillis - lastContactMillis;
+        lastGapMillis = lastContactMillis > listeningSinceMillis ? atMillis - lastContactMillis : 0;
         restartTimeout(atMillis);
         lastContactMillis = lastHeardMillis;
         loss = null;
@@ -87,6 +87,7 @@ final class ClientContact {
      */
     void startListening(long nowMillis) {
         listeningSinceMillis = nowMillis;
+        lastGapMillis = 0;
         lastHeardMillis = Math.max(lastHeardMillis, nowMillis);
         if (report != null && nowMillis - reportExpiryMillis < HANDOVER_MILLIS) {
             lastHeardMillis = report.sinceMillis();

@@ -61,7 +61,7 @@ record LostRegistration(
                         registration.endpoint(),
                         registration.owned,
                         !contact().isOneOff);
-        census.add(member, loss, kept(nowMillis).isPresent());
+        census.add(member, loss, nowMillis);
     }
 
     /**
