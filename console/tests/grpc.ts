@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:http2';
+import { createConnection } from 'node:net';
 import { expect, vi } from 'vitest';
 import { data, WAIT } from './shared';
 
@@ -23,20 +24,22 @@ function message(type: string, body: object): Buffer {
 
 /**
  * Registers an instance as an unnamed gRPC client, sends further requests, and returns how to
- * disconnect.
+ * disconnect. A broken connection ends without an orderly close.
  */
 export async function registerOverGrpc(
   namespace: string,
   serviceName: string,
   port: number,
   further: [type: string, body: object][] = [],
+  ending: 'orderly' | 'broken' = 'orderly',
 ) {
   const { nodes } = await data<{ nodes: { grpcPort: number }[] }>(
     'GET',
     'v3/console/ops/cluster',
     {},
   );
-  const session = connect(`http://127.0.0.1:${nodes[0]?.grpcPort ?? 0}`);
+  const socket = createConnection(nodes[0]?.grpcPort ?? 0, '127.0.0.1');
+  const session = connect('http://127.0.0.1', { createConnection: () => socket });
   const open = (path: string) =>
     session.request({
       ':method': 'POST',
@@ -67,6 +70,7 @@ export async function registerOverGrpc(
   }
   return () => {
     clearInterval(checks);
-    session.destroy();
+    if (ending === 'broken') socket.destroy();
+    else session.destroy();
   };
 }

@@ -113,6 +113,23 @@ tests:
             exp_annotations:
               summary: pharos reports security-differs. pharos doctor names the nodes.
 
+  - name: unconfirmed instances raise one alert for a cluster, unless their clients return soon
+    interval: 1m
+    input_series:
+      - { series: 'pharos_unconfirmed_instances{job="pharos", instance="a"}', values: 0 18 0 18x15 }
+      - { series: 'pharos_unconfirmed_instances{job="pharos", instance="b"}', values: 0 18 0 17x15 }
+      - { series: 'pharos_findings{job="pharos", instance="a", code="instances-unconfirmed"}', values: _x3 1x15 }
+    alert_rule_test:
+      - { alertname: PharosInstancesUnconfirmed, eval_time: 1m }
+      - { alertname: PharosInstancesUnconfirmed, eval_time: 2m }
+      - { alertname: PharosFinding, eval_time: 15m }
+      - alertname: PharosInstancesUnconfirmed
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: pharos }
+            exp_annotations:
+              summary: pharos keeps 18 unconfirmed instances. pharos doctor says why, and until when.
+
   - name: each finding raises one alert, and a short one none
     interval: 1m
     input_series:

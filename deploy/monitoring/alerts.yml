@@ -40,6 +40,15 @@ groups:
         annotations:
           summary: "{{ $labels.node }} is out of reach. Start it, or repair the network."
 
+      # Every node counts the instances of the whole cluster, so the counts must not be added.
+      - alert: PharosInstancesUnconfirmed
+        expr: max by (job) (pharos_unconfirmed_instances) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} keeps {{ $value }} unconfirmed instances. pharos doctor says why, and until when."
+
       - alert: PharosMemoryNearlyFull
         expr: pharos_memory_taken_bytes / pharos_memory_limit_bytes > 0.8
         for: 5m
@@ -75,7 +84,7 @@ groups:
       # All findings that no rule above stands for, once for a cluster.
       - alert: PharosFinding
         expr: >-
-          count by (job, code) (pharos_findings{code!~"disk-.*|certificate-.*|entry-.*|memory-nearly-full|no-leader|no-majority|writes-refused|security-differs|store-differs"})
+          count by (job, code) (pharos_findings{code!~"disk-.*|certificate-.*|entry-.*|instances-unconfirmed|memory-nearly-full|no-leader|no-majority|writes-refused|security-differs|store-differs"})
         for: 10m
         labels:
           severity: warning

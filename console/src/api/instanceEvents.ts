@@ -1,5 +1,5 @@
 import { call } from './http';
-import type { Query } from './requests';
+import type { Query, Schema } from './requests';
 import type { Page } from './types';
 
 /** Result of one health check. */
@@ -13,6 +13,7 @@ export type EventReason = { message: string } & (
   | { type: 'NO_HEARTBEAT'; since: number; exact: boolean }
   | { type: 'CONNECTION_ENDED'; connection: string }
   | { type: 'NODE_OUT_OF_REACH'; nodes: string[] }
+  | { type: 'CONTACT_LOST'; cause: Schema<'Unconfirmed'>['reason'] }
   | ({ type: 'CHECK' } & CheckResult)
   | { type: 'REPLICATED' | 'CAUGHT_UP' | 'PROBABLY_NO_HEARTBEAT'; node: string }
   | {
@@ -22,13 +23,18 @@ export type EventReason = { message: string } & (
         | 'NODE_IN_REACH'
         | 'EARLIER_OVERRIDE'
         | 'REQUEST_ELSEWHERE'
-        | 'CHECK_ELSEWHERE';
+        | 'CHECK_ELSEWHERE'
+        | 'CONTACT_BACK'
+        | 'PORT_REFUSED'
+        | 'UNCONFIRMED_TOO_LONG'
+        | 'REMOVED_BY_OPERATOR'
+        | 'ENOUGH_CONFIRMED';
     }
 );
 
 export interface InstanceEvent {
   time: number;
-  event: 'REGISTERED' | 'REMOVED' | 'HEALTHY' | 'UNHEALTHY' | 'ENABLED' | 'DISABLED';
+  event: NonNullable<Query<'GET', '/v3/console/ns/service/history'>['event']>;
   ip: string;
   port: number;
   clusterName: string;

@@ -115,3 +115,18 @@ export const listSubscribers = (
   pageSize: number,
 ): Promise<Page<Subscriber>> =>
   call('GET', `${BASE}/service/subscribers`, { query: { ...key, pageNo, pageSize } });
+
+export type Unconfirmed = Schema<'Unconfirmed'>;
+
+/** Includes the group in the name, because the name itself may contain @@. */
+const groupedName = ({ namespaceId, groupName, serviceName }: ServiceKey) => ({
+  namespaceId,
+  serviceName: `${groupName}@@${serviceName}`,
+});
+
+export const listUnconfirmed = (key: ServiceKey): Promise<Unconfirmed[]> =>
+  call('GET', `${OPS}/instance/unconfirmed`, { query: groupedName(key) });
+
+/** Removes the unconfirmed instances of one service, or of all services. */
+export const removeUnconfirmed = (key?: ServiceKey): Promise<Schema<'RemovalReport'>> =>
+  call('DELETE', `${OPS}/instance/unconfirmed`, { query: key ? groupedName(key) : {} });

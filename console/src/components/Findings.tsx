@@ -8,8 +8,9 @@ import { memberOf, useTranslation, type Language } from '../i18n';
 import { Age } from './Age';
 import { OpenAccess, useOpenAccess } from './OpenAccess';
 import { servicePath } from './paths';
+import { RemoveUnconfirmed } from './RemoveUnconfirmed';
 import { plain } from './text';
-import { clock } from './time';
+import { clock, withLocalTimes } from './time';
 import { useRecent } from './useRecent';
 import { useWaitingReviews, WaitingReviews } from './WaitingReviews';
 import { WithCode } from './WithCode';
@@ -23,7 +24,7 @@ type OlderTexts = Pick<Texts, 'place' | 'cause' | 'remedy'> & Partial<Texts>;
 export function textOf(finding: OlderTexts, language: Language) {
   const texts = { ...finding, ...(memberOf(finding, language) as Partial<Texts> | undefined) };
   const { place, cause, remedy, summary = cause, action = remedy, details = [] } = texts;
-  return { place, summary, action, details };
+  return { place, summary: withLocalTimes(summary), action, details };
 }
 
 export const keyOf = ({ name, place, summary }: Finding) => `${name} ${place} ${summary}`;
@@ -71,6 +72,11 @@ function FindingAlert({ cause, consequences, status }: Group & { status: Cluster
           {cause.refusesWrites && staleSince !== undefined && (
             <div>
               <Age since={staleSince} isNodeStart={wasInSync === false} />
+            </div>
+          )}
+          {[cause, ...consequences].some(({ name }) => name === 'instances-unconfirmed') && (
+            <div>
+              <RemoveUnconfirmed />
             </div>
           )}
           {details.length > 0 && (

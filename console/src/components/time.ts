@@ -11,6 +11,13 @@ export function clock(millis: number): string {
   return `${day} ${time}`;
 }
 
+/** Matches a time only if it stands alone, so that a name that contains a time is kept. */
+const UTC_TIME = /(?<= )\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ(?![\w./-])/g;
+
+/** Replaces the ISO 8601 times in a node's text with times in the zone of the browser. */
+export const withLocalTimes = (text: string): string =>
+  text.replace(UTC_TIME, (time) => clock(Date.parse(time)));
+
 const UNITS: [Intl.RelativeTimeFormatUnit, number][] = [
   ['day', 86_400_000],
   ['hour', 3_600_000],

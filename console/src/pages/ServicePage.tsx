@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
-import { Button, Descriptions, Spin, Tabs, Tag, Tooltip } from 'antd';
+import { Alert, Button, Descriptions, Spin, Tabs, Tag, Tooltip } from 'antd';
 import { useState } from 'react';
 import { useNavigate } from 'react-router';
 import { ApiError } from '../api/http';
-import { listInstances, readService, removeService } from '../api/services';
+import { listInstances, listUnconfirmed, readService, removeService } from '../api/services';
 import type { ServiceDetail, ServiceKey } from '../api/types';
 import { resourceOf } from '../app/rights';
 import { RightsFor } from '../app/RightsFor';
@@ -13,6 +13,7 @@ import { Heading } from '../components/Heading';
 import { Metadata } from '../components/Metadata';
 import { InNamespace } from '../components/NamespaceTag';
 import { listPath } from '../components/paths';
+import { RemoveUnconfirmed } from '../components/RemoveUnconfirmed';
 import { SearchField } from '../components/SearchField';
 import { plain } from '../components/text';
 import { useConfirm } from '../components/useConfirm';
@@ -183,12 +184,28 @@ function Summary({ place, service }: Props) {
 function Clusters({ place, service }: Props) {
   const { t } = useTranslation();
   const [filter, setFilter] = useUrlState(NO_FILTER);
+  const { data: unconfirmed = [] } = useQuery({
+    queryKey: ['services', 'unconfirmed', place],
+    queryFn: () => listUnconfirmed(place),
+  });
   const clusters = Object.values(service.clusterMap);
   if (clusters.length === 0) {
     return <p className="muted">{t('No instance is registered now.')}</p>;
   }
   return (
     <>
+      {unconfirmed.length > 0 && (
+        <Alert
+          type="warning"
+          showIcon
+          className="compact unconfirmed"
+          title={t(
+            'This service has {count} unconfirmed {count:instance|instances}. Consumers still call such instances, although the contact with their clients is lost.',
+            { count: unconfirmed.length },
+          )}
+          description={<RemoveUnconfirmed place={place} />}
+        />
+      )}
       <div className="filters">
         <SearchField
           value={filter.address}
@@ -198,7 +215,13 @@ function Clusters({ place, service }: Props) {
         <StateFilter value={filter.state} onChange={(state) => setFilter({ state })} />
       </div>
       {clusters.map((cluster) => (
-        <ClusterSection key={cluster.clusterName} place={place} cluster={cluster} filter={filter} />
+        <ClusterSection
+          key={cluster.clusterName}
+          place={place}
+          cluster={cluster}
+          filter={filter}
+          unconfirmed={unconfirmed.filter((one) => one.clusterName === cluster.clusterName)}
+        />
       ))}
     </>
   );

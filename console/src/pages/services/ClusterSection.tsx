@@ -7,6 +7,7 @@ import {
   removePersistentInstance,
   resetOverride,
   type InstanceFilter,
+  type Unconfirmed,
 } from '../../api/services';
 import type { Instance, Override, ServiceCluster, ServiceKey } from '../../api/types';
 import { useSession } from '../../app/session';
@@ -27,6 +28,7 @@ interface Props {
   place: ServiceKey;
   cluster: ServiceCluster;
   filter: { address: string; state: string };
+  unconfirmed: Unconfirmed[];
 }
 
 /** No event tells of a heartbeat or a check. */
@@ -35,7 +37,7 @@ const POLL_MILLIS = 5_000;
 const nameOf = ({ ip, port }: Instance) => plain(`${ip}:${port}`);
 
 /** The instances of one cluster of a service. */
-export function ClusterSection({ place, cluster, filter }: Props) {
+export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
   const { t } = useTranslation();
   const { canWrite } = useSession();
   const run = useAction();
@@ -62,6 +64,8 @@ export function ClusterSection({ place, cluster, filter }: Props) {
   const isFiltered = filter.address !== '' || filter.state !== '';
   const hasCopies = instances.data?.pageItems.some((one) => originOf(one) !== '') === true;
 
+  const findUnconfirmed = ({ ip, port }: Instance) =>
+    unconfirmed.find((one) => one.ip === ip && one.port === port);
   const isLast = (instance: Instance) =>
     instance.enabled &&
     instance.healthy &&
@@ -205,7 +209,7 @@ export function ClusterSection({ place, cluster, filter }: Props) {
             key: 'ADDRESS',
             sorter: true,
             title: t('Address'),
-            render: (_, one) => <InstanceHealth instance={one} />,
+            render: (_, one) => <InstanceHealth instance={one} lost={findUnconfirmed(one)} />,
           },
           {
             key: 'ENABLED',
@@ -236,7 +240,7 @@ export function ClusterSection({ place, cluster, filter }: Props) {
             render: (_, one) => (
               <>
                 {one.ephemeral ? t('Ephemeral') : t('Persistent')}
-                <div className="muted">{keeperInWords(one, t)}</div>
+                <div className="muted">{keeperInWords(one, t, findUnconfirmed(one))}</div>
               </>
             ),
           },
@@ -265,7 +269,7 @@ export function ClusterSection({ place, cluster, filter }: Props) {
                       {t('Reset')}
                     </Button>
                   )}
-                  {one.ownedByConnection && one.enabled && (
+                  {one.ownedByConnection && one.enabled && !findUnconfirmed(one) && (
                     <Button type="link" size="small" danger onClick={() => offerSwitchOff(one)}>
                       {t('Delete')}
                     </Button>

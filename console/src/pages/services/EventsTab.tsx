@@ -19,6 +19,8 @@ const KINDS: Record<Kind, [Text, NonNullable<BadgeProps['status']>]> = {
   HEALTHY: ['Healthy again', 'success'],
   DISABLED: ['Switched off', 'warning'],
   ENABLED: ['Switched on', 'success'],
+  UNCONFIRMED: ['Unconfirmed', 'warning'],
+  CONFIRMED: ['Confirmed again', 'success'],
 };
 
 const INITIAL = { address: '', event: '', oldestFirst: false, pageNo: 1, pageSize: 20 };

@@ -1,10 +1,12 @@
 import { Badge } from 'antd';
+import type { Unconfirmed } from '../../api/services';
 import type { Instance } from '../../api/types';
 import { useFreshness } from '../../app/freshness';
 import { plain } from '../../components/text';
 import { clock } from '../../components/time';
 import { useTranslation, type Text } from '../../i18n';
 import { CopyTag, originOf } from './copies';
+import { LOST_CONTACTS } from './reasons';
 
 const CAUSES: Record<Instance['check'], Text> = {
   SELF_REPORTED: 'Its client sends no heartbeats, or has registered it as unhealthy.',
@@ -16,8 +18,14 @@ const CAUSES: Record<Instance['check'], Text> = {
   REFUSED: 'It refuses the connection of the health check, or answers it with an error.',
 };
 
+interface Props {
+  instance: Instance;
+  /** Present while the instance is unconfirmed. */
+  lost?: Unconfirmed | undefined;
+}
+
 /** Address and health of an instance, and the reason where that is not plain. */
-export function InstanceHealth({ instance }: { instance: Instance }) {
+export function InstanceHealth({ instance, lost }: Props) {
   const { t } = useTranslation();
   const { ip, port, healthy, check, unhealthySince } = instance;
   const { noLeaderSince } = useFreshness();
@@ -42,9 +50,10 @@ export function InstanceHealth({ instance }: { instance: Instance }) {
       </>
     );
   }
+  const listed = lost ? 'warning' : 'success';
   return (
     <>
-      <Badge className="instance" status={healthy ? 'success' : 'error'} text={address} />
+      <Badge className="instance" status={healthy ? listed : 'error'} text={address} />
       <CopyTag origin={origin} />
       {healthy ? (
         <span className="unseen">{t('Healthy')}</span>
@@ -56,6 +65,12 @@ export function InstanceHealth({ instance }: { instance: Instance }) {
         </div>
       )}
       {(!healthy || check === 'NOT_ALLOWED') && <div className="muted">{cause}</div>}
+      {lost && (
+        <>
+          <div>{t('Unconfirmed since {time}', { time: clock(lost.since) })}</div>
+          <div className="muted">{t(LOST_CONTACTS[lost.reason])}</div>
+        </>
+      )}
     </>
   );
 }

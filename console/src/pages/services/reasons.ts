@@ -1,4 +1,5 @@
 import type { CheckResult, EventReason } from '../../api/instanceEvents';
+import type { Unconfirmed } from '../../api/services';
 import type { Instance } from '../../api/types';
 import { clock } from '../../components/time';
 import type { Text, Translate } from '../../i18n';
@@ -9,6 +10,13 @@ const RESULTS: Record<CheckResult['result'], Text> = {
   NO_RESPONSE: 'no valid answer in time',
   REFUSED: 'connection refused',
   NOT_ALLOWED: 'outside the allowed networks',
+};
+
+export const LOST_CONTACTS: Record<Unconfirmed['reason'], Text> = {
+  CONNECTIONS_BROKE: 'The connections of several clients broke together',
+  CLIENTS_SILENT: 'Several clients fell silent together',
+  NODE_RESTARTED: 'Several clients have not reconnected after a node restarted',
+  NODE_UNREACHABLE: 'A node that the client may use is unreachable',
 };
 
 const checkInWords = ({ result, httpStatus }: CheckResult, t: Translate): string =>
@@ -28,7 +36,8 @@ function lastContactInWords(instance: Instance, t: Translate): string {
 }
 
 /** Returns what keeps an instance registered. */
-export function keeperInWords(instance: Instance, t: Translate): string {
+export function keeperInWords(instance: Instance, t: Translate, lost?: Unconfirmed): string {
+  if (lost) return t('Kept until {time} at the latest', { time: clock(lost.until) });
   const origin = originOf(instance);
   if (origin !== '') return t('Change the original on {origin}', { origin });
   return instance.ownedByConnection
@@ -83,5 +92,17 @@ export function reasonInWords(reason: EventReason, t: Translate): string {
       return t('Request; the caller is not known');
     case 'CHECK_ELSEWHERE':
       return t('Health check; its result is not known');
+    case 'CONTACT_LOST':
+      return t(LOST_CONTACTS[reason.cause]);
+    case 'CONTACT_BACK':
+      return t('The contact with its client is back');
+    case 'PORT_REFUSED':
+      return t('The contact with its client was lost, and its port refuses connections');
+    case 'UNCONFIRMED_TOO_LONG':
+      return t('It was unconfirmed for the longest allowed time');
+    case 'REMOVED_BY_OPERATOR':
+      return t('An operator has removed the unconfirmed instances');
+    case 'ENOUGH_CONFIRMED':
+      return t('The contact with its client was lost, and the service has enough confirmed instances');
   }
 }

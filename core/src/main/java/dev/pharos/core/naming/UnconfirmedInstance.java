@@ -4,8 +4,8 @@ import dev.pharos.core.model.ServiceName;
 
 /**
  * An instance that stays listed beyond its usual timeout, because the contact with its client may
- * have been lost through a fault of a node, a proxy or the network. Times are on the clock of {@link
- * EphemeralCommand#atMillis}.
+ * have been lost through a fault of a node, a proxy or the network. Times are on the clock of
+ * {@link EphemeralCommand#atMillis}.
  *
  * @param sinceMillis the time when the contact was lost
  * @param untilMillis the latest time at which the instance is removed, unless its client returns

@@ -10,6 +10,7 @@ import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.Release;
 import dev.pharos.core.naming.ServiceView;
+import dev.pharos.core.naming.UnconfirmedInstance;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.naming.AddressFilter;
 import dev.pharos.server.spi.naming.EventReason;
@@ -48,6 +49,8 @@ final class EventRecorder {
 
     /** The recorded events. Their times are on the monotonic clock. */
     private final EventLog log = new EventLog(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+
+    private final UnconfirmedEvents unconfirmed = new UnconfirmedEvents(log);
 
     /**
      * A change of one service.
@@ -104,6 +107,11 @@ final class EventRecorder {
         return runtime.millis() - runtime.steadyMillis();
     }
 
+    /** Records what has changed among the unconfirmed instances since the last expiry check. */
+    void recordUnconfirmed(List<UnconfirmedInstance> current) {
+        unconfirmed.update(current, runtime.steadyMillis());
+    }
+
     void record(Change change) {
         InstanceList.Difference difference =
                 change.before().instances().differenceTo(change.now().instances());
@@ -146,6 +154,9 @@ final class EventRecorder {
     private EventReason record(Change change, Kind kind, Instance instance) {
         EventReason reason = reason(change, kind, instance);
         add(change, kind, instance, reason);
+        if (kind == Kind.REMOVED || kind == Kind.UNHEALTHY) {
+            unconfirmed.forget(change.now().name(), instance.address());
+        }
         logReason(change.source(), reason)
                 .ifPresent(words -> log(kind, instance, words, change.now()));
         return reason;
@@ -196,8 +207,10 @@ final class EventRecorder {
             case EphemeralCommand.Disconnect gone ->
                     new EventReason.ConnectionEnded(gone.client().value());
             case EphemeralCommand.Sweep _ ->
-                    findHeartbeats(change, instance)
-                            .map(this::silence)
+                    findRelease(change, instance)
+                            .filter(Release::wasUnconfirmed)
+                            .flatMap(EventRecorder::endOfProtection)
+                            .or(() -> findHeartbeats(change, instance).map(this::silence))
                             .or(() -> findRelease(change, instance).map(EventRecorder::reason))
                             .orElse(Plain.CLIENT_NOT_BACK);
         };
@@ -205,6 +218,20 @@ final class EventRecorder {
 
     private Optional<EventReason> findForwarded(Change change, Kind kind, Instance instance) {
         return requests.findForwarded(change.now().name(), instance, kind == Kind.REMOVED);
+    }
+
+    /**
+     * Returns why an unconfirmed instance is no longer kept, unless its usual timeout explains
+     * that.
+     */
+    private static Optional<EventReason> endOfProtection(Release release) {
+        return switch (release.verdict()) {
+            case PORT_REFUSES -> Optional.of(Plain.PORT_REFUSED);
+            case TIME_OVER -> Optional.of(Plain.UNCONFIRMED_TOO_LONG);
+            case DISMISSED -> Optional.of(Plain.REMOVED_BY_OPERATOR);
+            case ENOUGH_CONFIRMED -> Optional.of(Plain.ENOUGH_CONFIRMED);
+            case LOST_ALONE, NOT_DUE, UNDECIDED, KEEP -> Optional.empty();
+        };
     }
 
     private Optional<Release> findRelease(Change change, Instance instance) {
@@ -278,6 +305,11 @@ final class EventRecorder {
                                         "connection ended: " + connection;
                                 case EventReason.NodeOutOfReach(var nodes) ->
                                         "node out of reach: " + nodes;
+                                case Plain.PORT_REFUSED -> "unconfirmed, port refuses";
+                                case Plain.UNCONFIRMED_TOO_LONG -> "unconfirmed for too long";
+                                case Plain.REMOVED_BY_OPERATOR ->
+                                        "unconfirmed, removed by an operator";
+                                case Plain.ENOUGH_CONFIRMED -> "enough confirmed instances";
                                 default -> "silent";
                             });
             case ChangeSource.Applied(EphemeralCommand.Disconnect gone) ->

@@ -38,6 +38,7 @@ final class ExpirySweeper implements UnconfirmedInstances {
     private final NamingState state;
     private final SingleWriterQueue queue;
     private final NamingReplica replica;
+    private final EventRecorder recorder;
     private final SuspensionDetector suspensions;
     private boolean isGraceProlonged;
     private final AtomicBoolean isHurrying = new AtomicBoolean();
@@ -51,12 +52,14 @@ final class ExpirySweeper implements UnconfirmedInstances {
             StateSettings settings,
             NamingState state,
             SingleWriterQueue queue,
-            NamingReplica replica) {
+            NamingReplica replica,
+            EventRecorder recorder) {
         this.runtime = runtime;
         this.settings = settings;
         this.state = state;
         this.queue = queue;
         this.replica = replica;
+        this.recorder = recorder;
         this.suspensions = new SuspensionDetector(settings.sweepInterval());
     }
 
@@ -152,6 +155,7 @@ final class ExpirySweeper implements UnconfirmedInstances {
         state.ephemeral().updateSilentConnections(silentSince, nowMillis);
         replica.apply(new EphemeralCommand.Sweep(nowMillis));
         unconfirmed = state.expiry().unconfirmed(nowMillis);
+        recorder.recordUnconfirmed(unconfirmed);
         state.expiry().probes().takeDue(nowMillis).forEach(this::probe);
         List<ClientId> replaced = state.ephemeral().drainReplacedConnections();
         if (!replaced.isEmpty()) {

@@ -93,7 +93,7 @@ public final class NamingStateMachine implements InstanceRecords {
                         "naming", settings.queueCapacity(), runtime.loop("naming"), this::publish);
         this.publisher = new ServicePublisher(state, views, recorder, dispatcher);
         this.replica = new NamingReplica(runtime, settings, state, queue, publisher);
-        this.sweeper = new ExpirySweeper(runtime, settings, state, queue, replica);
+        this.sweeper = new ExpirySweeper(runtime, settings, state, queue, replica, recorder);
     }
 
     /** Returns the ephemeral instances as a replica, for the replication and for snapshots. */

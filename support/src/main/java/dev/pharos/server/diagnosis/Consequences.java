@@ -44,6 +44,13 @@ final class Consequences {
                     rule("entry-silent", Tie.PLACE, NETWORK),
                     rule("repeated-elections", Tie.NOTHING, NODE_MISSING, DISK, NETWORK),
                     rule("removal-waits", Tie.NOTHING, NODE_MISSING, NODE_REJECTED),
+                    // The other finding with this code is about clients, and has its own remedy.
+                    new Rule(
+                            Set.of(FindingKind.INSTANCES_OF_MISSING_NODE),
+                            kinds(
+                                    String.join(
+                                            "|", NO_QUORUM, NODE_MISSING, NODE_REJECTED, NETWORK)),
+                            Tie.NOTHING),
                     rule("member-grpc-unreachable", Tie.PLACE, NODE_MISSING),
                     rule(
                             "node-in-trouble",

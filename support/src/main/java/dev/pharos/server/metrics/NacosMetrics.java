@@ -154,6 +154,11 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
                 .set(Labels.EMPTY, now.config().revision());
         all.gauge("pharos_writable", "1 if this node accepts all writes of persistent data")
                 .set(Labels.EMPTY, now.isWritable() ? 1 : 0);
+        all.gauge(
+                        "pharos_unconfirmed_instances",
+                        "Instances that stay listed although the contact with their"
+                                + " clients is lost")
+                .set(Labels.EMPTY, now.naming().unconfirmed());
         List<String> codes = now.findings();
         for (String code : Set.copyOf(codes)) {
             all.gauge("pharos_findings", "Number of current problems (findings), by problem code")

@@ -31,6 +31,7 @@ public record NodeGauges(
      * @param udpSubscriptions the part of {@code subscriptions} that gets its pushes over UDP
      * @param addresses the number of addresses that send heartbeats over HTTP
      * @param publishers the number of gRPC connections that can register instances
+     * @param unconfirmed the part of {@code instances} that is unconfirmed
      */
     public record Naming(
             int services,
@@ -38,7 +39,8 @@ public record NodeGauges(
             double subscriptions,
             int udpSubscriptions,
             double addresses,
-            int publishers) {}
+            int publishers,
+            int unconfirmed) {}
 
     /**
      * The gauges for configurations.

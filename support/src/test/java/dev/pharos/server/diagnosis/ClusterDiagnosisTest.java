@@ -63,6 +63,18 @@ final class ClusterDiagnosisTest {
     }
 
     @Test
+    void showsUnconfirmedInstancesOnceAndBelowAMissingNodeOnlyIfThatIsTheirCause() {
+        Finding missing = finding(FindingKind.ENTRY_SILENT, C);
+        Finding ofNode = finding(FindingKind.INSTANCES_OF_MISSING_NODE, "setting");
+        Finding ofClients = finding(FindingKind.INSTANCES_UNCONFIRMED, "setting");
+
+        assertThat(outline(diagnose(Map.of(A, List.of(missing, ofNode), B, List.of(ofClients)))))
+                .containsExactly("entry-silent", "- instances-unconfirmed");
+        assertThat(outline(diagnose(Map.of(A, List.of(missing, ofClients)))))
+                .containsExactly("entry-silent", "instances-unconfirmed");
+    }
+
+    @Test
     void showsOneFindingForAllNodesAndNamesTheNodesIfOnlySomeAreAffected() {
         List<Finding> denied = List.of(finding(FindingKind.DATABASE_DENIED, "database"));
 

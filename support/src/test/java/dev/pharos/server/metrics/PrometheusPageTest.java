@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class PrometheusPageTest {
     private static final NodeGauges CENSUS =
             new NodeGauges(
-                    new NodeGauges.Naming(3, 5, 7, 2, 11, 13),
+                    new NodeGauges.Naming(3, 5, 7, 2, 11, 13, 4),
                     new NodeGauges.Config(17, 19, 23),
                     29,
                     new ClusterView.Cluster(
@@ -92,6 +92,7 @@ final class PrometheusPageTest {
         assertThat(text().lines())
                 .contains(
                         "pharos_writable 0.0",
+                        "pharos_unconfirmed_instances 4.0",
                         "pharos_findings{code=\"entry-refused\"} 2.0",
                         "pharos_findings{code=\"no-majority\"} 1.0");
     }

@@ -85,6 +85,12 @@ final class ConsoleTest {
 
     @Test
     @Tag("all")
+    void marksAndRemovesUnconfirmedInstances() throws Exception {
+        browseAtOneNode("console-unconfirmed", "unconfirmed");
+    }
+
+    @Test
+    @Tag("all")
     void managesSkillsAndHasNoDetours() throws Exception {
         browseAtOneNode("console-skills", "skills", "detours");
     }

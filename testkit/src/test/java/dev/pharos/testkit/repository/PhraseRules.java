@@ -60,7 +60,8 @@ final class PhraseRules {
             Pattern.compile(
                     "\\s*pharos[ :][-a-z ]*|(config|encryption|namespace|request|service|token) "
                             + "((approve|create|find|gray|list|promote|publish|reject|revise"
-                            + "|rollback|show|status|stop|sync|withdraw)( (--\\S+|%s|[A-Z]+))*"
+                            + "|remove-unconfirmed|rollback|show|status|stop|sync|withdraw)"
+                            + "( (--\\S+|%s|[A-Z]+))*"
                             + " ?)?");
 
     /** Matches the calls whose texts are for log files, for programmers or for a parser. */

@@ -6,6 +6,7 @@ import dev.pharos.server.service.naming.ServiceHistoryService;
 import dev.pharos.server.spi.naming.EventReason;
 import dev.pharos.server.spi.naming.InstanceEvent;
 import dev.pharos.server.spi.naming.Prober;
+import dev.pharos.server.spi.naming.UnconfirmedReasons;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -66,6 +67,10 @@ record EventJson(Function<NodeId, String> nodeNames) {
                 yield "the node that owns its client is unreachable"
                         + part(": ", String.join(" or ", names));
             }
+            case EventReason.ContactLost(var cause) -> {
+                json.text("type", "CONTACT_LOST").text("cause", cause.name());
+                yield UnconfirmedReasons.describe(cause).english();
+            }
             case EventReason.Checked(var outcome) -> {
                 writeCheck(json.text("type", "CHECK"), outcome);
                 yield "health check: " + message(outcome);
@@ -119,6 +124,14 @@ record EventJson(Function<NodeId, String> nodeNames) {
             case REQUEST_ELSEWHERE -> "request from an unknown caller";
             case CHECK_ELSEWHERE ->
                     "caused by a health check, but this node does not know the details";
+            case CONTACT_BACK -> "the contact with its client is back";
+            case PORT_REFUSED ->
+                    "the contact with its client was lost, and its port refuses connections";
+            case UNCONFIRMED_TOO_LONG -> "it was unconfirmed for the longest allowed time";
+            case REMOVED_BY_OPERATOR -> "an operator has removed the unconfirmed instances";
+            case ENOUGH_CONFIRMED ->
+                    "the contact with its client was lost, and the service has enough"
+                            + " confirmed instances";
         };
     }
 

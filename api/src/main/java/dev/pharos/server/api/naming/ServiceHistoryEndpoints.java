@@ -45,7 +45,7 @@ public record ServiceHistoryEndpoints(
      * The service whose events are listed. The form {@code group@@name} is accepted too, because
      * users copy it from logs.
      */
-    private static final Param<ServiceName> SERVICE =
+    static final Param<ServiceName> SERVICE =
             Param.of(
                     NAMESPACE,
                     text("groupName").or(ServiceName.DEFAULT_GROUP),

@@ -13,19 +13,19 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * Forwards bytes between a client and the server. After {@link #dropping}, neither receives
  * anything from the other, not even the end of the connection, as when a cable is unplugged.
  */
-final class TcpRelay implements AutoCloseable {
+public final class TcpRelay implements AutoCloseable {
     private final ServerSocket listening;
     private final int to;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private volatile boolean dropping;
 
-    TcpRelay(int to) throws IOException {
+    public TcpRelay(int to) throws IOException {
         this.to = to;
         this.listening = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::accept);
     }
 
-    int port() {
+    public int port() {
         return listening.getLocalPort();
     }
 

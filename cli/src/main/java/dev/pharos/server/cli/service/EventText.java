@@ -2,10 +2,13 @@ package dev.pharos.server.cli.service;
 
 import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.core.naming.UnconfirmedInstance;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.spi.naming.UnconfirmedReasons;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Describes the events of instances for people. */
 final class EventText {
@@ -16,7 +19,9 @@ final class EventText {
                     new Phrase("healthy"),
                     new Phrase("unhealthy"),
                     new Phrase("enabled"),
-                    new Phrase("disabled"));
+                    new Phrase("disabled"),
+                    new Phrase("unconfirmed"),
+                    new Phrase("confirmed"));
 
     private EventText() {}
 
@@ -70,8 +75,32 @@ final class EventText {
             case "EARLIER_OVERRIDE" -> new Phrase("an operator has disabled this address earlier");
             case "REQUEST_ELSEWHERE" -> new Phrase("a request of an unknown caller");
             case "CHECK_ELSEWHERE" -> new Phrase("a health check with an unknown result");
+            case "CONTACT_LOST" -> lostContact(reason.text("cause", ""));
+            case "CONTACT_BACK" -> new Phrase("the contact with its client is back");
+            case "PORT_REFUSED" ->
+                    new Phrase(
+                            "the contact with its client was lost, and its port"
+                                    + " refuses connections");
+            case "UNCONFIRMED_TOO_LONG" ->
+                    new Phrase("it was unconfirmed for the longest allowed time");
+            case "REMOVED_BY_OPERATOR" ->
+                    new Phrase("an operator has removed the unconfirmed instances");
+            case "ENOUGH_CONFIRMED" ->
+                    new Phrase(
+                            "the contact with its client was lost, and the service has"
+                                    + " enough confirmed instances");
+
             default -> Phrase.of(reason.text("message", ""));
         };
+    }
+
+    /** Says why an instance is unconfirmed. A reason of a newer release stays as it is. */
+    static Phrase lostContact(String reason) {
+        return Stream.of(UnconfirmedInstance.Reason.values())
+                .filter(one -> one.name().equals(reason))
+                .findFirst()
+                .map(UnconfirmedReasons::describe)
+                .orElse(Phrase.of(reason));
     }
 
     private static Phrase request(JsonObject reason) {

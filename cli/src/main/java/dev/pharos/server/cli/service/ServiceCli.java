@@ -34,7 +34,8 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             InstanceCli.Disable.class,
             InstanceCli.Enable.class,
-            InstanceCli.Deregister.class
+            InstanceCli.Deregister.class,
+            RemoveUnconfirmedCli.class
         },
         footer = {
             "  pharos service list --namespace dev",
@@ -98,10 +99,14 @@ public final class ServiceCli {
                     Forms.with(parameters, "clusterName", cluster.text("name", ""));
             hosts.addAll(node.pages("/v1/ns/catalog/instances", where, "list"));
         }
+        Optional<List<JsonObject>> unconfirmed = findUnconfirmed(node, parameters);
         command.result(
-                json ->
-                        json.raw("service", profile.body().getBytes(UTF_8))
-                                .objects("instances", hosts, JsonWriter::members));
+                json -> {
+                    json.raw("service", profile.body().getBytes(UTF_8))
+                            .objects("instances", hosts, JsonWriter::members);
+                    unconfirmed.ifPresent(
+                            all -> json.objects("unconfirmed", all, JsonWriter::members));
+                });
         command.listing(hosts)
                 .column(ADDRESS, ServiceCli::address)
                 .column(new Phrase("WEIGHT"), one -> one.text("weight", ""))
@@ -111,13 +116,48 @@ public final class ServiceCli {
                 .column(new Phrase("CLUSTER"), one -> one.text("clusterName", ""))
                 .column(new Phrase("META"), one -> one.textMap("metadata"))
                 .print();
-        if (!command.json() && hasGrpcOwner(node, parameters, hosts)) {
+        if (command.json()) {
+            return 0;
+        }
+        if (unconfirmed.isPresent() && !unconfirmed.get().isEmpty()) {
+            printUnconfirmed(command, service, unconfirmed.get());
+        } else if (hasGrpcOwner(node, parameters, hosts)) {
             command.note(
                     new Phrase(
                             "pharos: note: instances of gRPC clients cannot be deregistered over"
                                     + " HTTP; use pharos service disable to stop calls to them"));
         }
         return 0;
+    }
+
+    /** Returns empty if the node runs an older release, or if the user has not logged in. */
+    private static Optional<List<JsonObject>> findUnconfirmed(
+            NodeClient node, Map<String, String> service) throws IOException {
+        NodeClient.Response response = node.find("/v3/admin/ops/instance/unconfirmed", service);
+        return response.isSuccess()
+                ? Optional.of(node.object(response).objects("data"))
+                : Optional.empty();
+    }
+
+    private static void printUnconfirmed(
+            NodeCommand command, ServiceOptions service, List<JsonObject> instances) {
+        command.line("");
+        command.listing(instances)
+                .column(new Phrase("UNCONFIRMED"), ServiceCli::address)
+                .column(new Phrase("CLUSTER"), one -> one.text("clusterName", ""))
+                .column(new Phrase("CONTACT LOST"), one -> Words.time(one.number("since", 0)))
+                .column(new Phrase("KEPT UNTIL"), one -> Words.time(one.number("until", 0)))
+                .column(REASON, one -> EventText.lostContact(one.text("reason", "")))
+                .print();
+        String selection = Words.quoted(service.name()) + service.options();
+        command.note(
+                new Phrase(
+                                "pharos: note: consumers still call unconfirmed"
+                                        + " instances; if you know that they are dead, run:"
+                                        + " {command}")
+                        .with(
+                                "command",
+                                command.suggest("service remove-unconfirmed " + selection)));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.query;
 
 import dev.pharos.core.naming.HealthCheckState;
+import dev.pharos.core.naming.UnconfirmedInstance;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.codec.NamingFields;
@@ -9,6 +10,7 @@ import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.naming.EventReason;
 import dev.pharos.server.spi.naming.EventReason.Checked;
 import dev.pharos.server.spi.naming.EventReason.ConnectionEnded;
+import dev.pharos.server.spi.naming.EventReason.ContactLost;
 import dev.pharos.server.spi.naming.EventReason.NoHeartbeat;
 import dev.pharos.server.spi.naming.EventReason.NodeOutOfReach;
 import dev.pharos.server.spi.naming.EventReason.ProbablyNoHeartbeat;
@@ -72,6 +74,11 @@ final class InstanceRecordFields {
                 8,
                 ProbablyNoHeartbeat.class,
                 NamingFields.NODE.convert(ProbablyNoHeartbeat::new, ProbablyNoHeartbeat::from));
+        all.add(
+                9,
+                ContactLost.class,
+                Format.constant(UnconfirmedInstance.Reason.class)
+                        .convert(ContactLost::new, ContactLost::cause));
         return all.format();
     }
 

@@ -13,8 +13,10 @@ import dev.pharos.server.spi.naming.AddressFilter;
 import dev.pharos.server.spi.naming.InstanceEvent;
 import dev.pharos.server.spi.naming.InstanceRecords;
 import dev.pharos.server.spi.naming.InstanceRecords.Removal;
+import dev.pharos.server.spi.naming.UnconfirmedInstances;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -37,6 +39,14 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerNetwork network, Node
      */
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(1);
 
+    // The numbers of the queries. Release 0.5.0 knows only the older queries for events and
+    // removals. PeerUnconfirmed uses the number 4.
+    private static final int OLDER_EVENTS = 1;
+    private static final int CONTACTS = 2;
+    private static final int OLDER_REMOVALS = 3;
+    private static final int EVENTS = 5;
+    private static final int REMOVALS = 6;
+
     private record Instances(ServiceName service, List<Instance.Address> addresses) {
         static Instances fields(Fields<Instances> io) {
             return new Instances(
@@ -51,27 +61,38 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerNetwork network, Node
      * @param here the records of this node
      */
     public static Function<NodeId, InstanceRecords> open(
-            NodeRuntime runtime, PeerNetwork network, InstanceRecords here) {
+            NodeRuntime runtime,
+            PeerNetwork network,
+            InstanceRecords here,
+            UnconfirmedInstances unconfirmed) {
+        Function<String, CompletionStage<List<Removal>>> removed =
+                text -> here.removals(new AddressFilter(text));
         PeerQuery.serve(
                 network,
                 List.of(
-                        new Handler<>(events(runtime), here::events),
+                        new Handler<>(events(EVENTS, runtime), here::events),
+                        new Handler<>(
+                                events(OLDER_EVENTS, runtime),
+                                service -> here.events(service).thenApply(OlderEvents::events)),
+                        PeerUnconfirmed.handler(unconfirmed),
                         new Handler<>(
                                 contacts(runtime),
                                 some -> here.contacts(some.service, some.addresses)),
+                        new Handler<>(removals(REMOVALS, runtime), removed),
                         new Handler<>(
-                                removals(runtime),
-                                text -> here.removals(new AddressFilter(text)))));
+                                removals(OLDER_REMOVALS, runtime),
+                                text -> removed.apply(text).thenApply(OlderEvents::removals))));
         return peer -> new PeerInstanceRecords(runtime, network, peer);
     }
 
     @Override
     public CompletionStage<List<InstanceEvent>> events(ServiceName service) {
-        return events(runtime).ask(network, peer, service, EVENTS_TIMEOUT);
+        return ask(events(EVENTS, runtime), events(OLDER_EVENTS, runtime), service, EVENTS_TIMEOUT);
     }
 
-    private static PeerQuery<ServiceName, List<InstanceEvent>> events(NodeRuntime clock) {
-        return query(1, NamingFields.SERVICE, clock, InstanceRecordFields::event);
+    private static PeerQuery<ServiceName, List<InstanceEvent>> events(
+            int number, NodeRuntime clock) {
+        return query(number, NamingFields.SERVICE, clock, InstanceRecordFields::event);
     }
 
     @Override
@@ -82,16 +103,31 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerNetwork network, Node
     }
 
     private static PeerQuery<Instances, List<Contact>> contacts(NodeRuntime clock) {
-        return query(2, Instances::fields, clock, InstanceRecordFields::contact);
+        return query(CONTACTS, Instances::fields, clock, InstanceRecordFields::contact);
     }
 
     @Override
     public CompletionStage<List<Removal>> removals(AddressFilter filter) {
-        return removals(runtime).ask(network, peer, filter.wanted(), LIST_TIMEOUT);
+        return ask(
+                removals(REMOVALS, runtime),
+                removals(OLDER_REMOVALS, runtime),
+                filter.wanted(),
+                LIST_TIMEOUT);
     }
 
-    private static PeerQuery<String, List<Removal>> removals(NodeRuntime clock) {
-        return query(3, Format.TEXT, clock, InstanceRecordFields::removal);
+    private static PeerQuery<String, List<Removal>> removals(int number, NodeRuntime clock) {
+        return query(number, Format.TEXT, clock, InstanceRecordFields::removal);
+    }
+
+    /** Sends a query. If the other node does not know that query, sends the older query. */
+    private <Q, A> CompletionStage<A> ask(
+            PeerQuery<Q, A> query, PeerQuery<Q, A> older, Q value, Duration timeout) {
+        return query.ask(network, peer, value, timeout)
+                .exceptionallyCompose(
+                        failure ->
+                                query.isUnknownToPeer(failure)
+                                        ? older.ask(network, peer, value, timeout)
+                                        : CompletableFuture.failedStage(failure));
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import java.time.Duration;
@@ -22,6 +23,12 @@ import java.util.function.Function;
  */
 record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> answer) {
 
+    /**
+     * Part of the failure for an unknown query. Other releases send and read this text, so do not
+     * change it.
+     */
+    private static final String UNKNOWN = "the unknown query ";
+
     /** A query, and the code that answers it on this node. */
     record Handler<Q, A>(PeerQuery<Q, A> query, Function<Q, CompletionStage<A>> run) {
         private CompletionStage<byte[]> answer(ByteReader in) {
@@ -36,6 +43,12 @@ record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> an
     CompletionStage<A> ask(PeerNetwork network, NodeId node, Q value, Duration timeout) {
         return network.request(node, topic, message(value), timeout)
                 .thenApply(bytes -> answer.read(new ByteReader(bytes)));
+    }
+
+    /** Returns whether {@link #ask} has failed because the node's release lacks this query. */
+    boolean isUnknownToPeer(Throwable failure) {
+        return String.valueOf(StageFailures.cause(failure).getMessage())
+                .contains(UNKNOWN + number + " ");
     }
 
     byte[] message(Q value) {
@@ -61,7 +74,7 @@ record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> an
                     return handler.answer(in);
                 }
             }
-            throw in.broken("the unknown query " + number);
+            throw in.broken(UNKNOWN + number);
         } catch (CodecException | FaultException e) {
             // Return the error, because throwing it would close the connection.
             return CompletableFuture.failedStage(e);

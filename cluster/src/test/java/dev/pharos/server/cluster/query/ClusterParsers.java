@@ -7,6 +7,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.HealthCheckState;
 import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.UnconfirmedInstance;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.CodecException;
@@ -131,6 +132,7 @@ public final class ClusterParsers {
                         new EventReason.Checked(check),
                         new EventReason.Replicated(NODE, true),
                         new EventReason.ProbablyNoHeartbeat(NODE),
+                        new EventReason.ContactLost(UnconfirmedInstance.Reason.CLIENTS_SILENT),
                         EventReason.Plain.HEARTBEAT);
         assertThat(reasons).hasSameSizeAs(EventReason.class.getPermittedSubclasses());
         for (EventReason reason : reasons) {

@@ -16,12 +16,14 @@ import dev.pharos.server.api.console.TextSearchEndpoint;
 import dev.pharos.server.api.console.WriteRefusals;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.naming.ServiceHistoryEndpoints;
+import dev.pharos.server.api.naming.UnconfirmedEndpoints;
 import dev.pharos.server.api.transfer.ConfigTransfers;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.process.OwnResources;
 import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.cluster.query.ClusterClients;
 import dev.pharos.server.cluster.query.PeerInstanceRecords;
+import dev.pharos.server.cluster.query.PeerUnconfirmed;
 import dev.pharos.server.diagnosis.ClusterDiagnosis;
 import dev.pharos.server.healthcheck.SocketProber;
 import dev.pharos.server.metrics.PushMeter;
@@ -37,6 +39,9 @@ import dev.pharos.server.service.naming.DependencyService;
 import dev.pharos.server.service.naming.InstanceCheckService;
 import dev.pharos.server.service.naming.NodeAddresses;
 import dev.pharos.server.service.naming.ServiceHistoryService;
+import dev.pharos.server.service.naming.UnconfirmedCheck;
+import dev.pharos.server.service.naming.UnconfirmedService;
+import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
@@ -48,6 +53,8 @@ import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.finding.Diagnosis;
 import dev.pharos.server.spi.naming.InstanceRecords;
+import dev.pharos.server.spi.naming.UnconfirmedInstances;
+import dev.pharos.server.spi.naming.UnconfirmedRemoval;
 import dev.pharos.server.spi.store.DatabaseControl;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
@@ -105,9 +112,13 @@ final class WebConsole {
                         .map(ClusterRuntime::diagnosis)
                         .orElseGet(() -> ClusterDiagnosis.of(node.findings::now));
         InstanceRecords here = node.state.naming();
+        UnconfirmedInstances unconfirmed = node.state.naming().unconfirmed();
         Function<NodeId, InstanceRecords> peers =
                 node.cluster
-                        .map(cluster -> PeerInstanceRecords.open(runtime, cluster.network(), here))
+                        .map(
+                                cluster ->
+                                        PeerInstanceRecords.open(
+                                                runtime, cluster.network(), here, unconfirmed))
                         .orElse(_ -> here);
         addresses = new NodeAddresses(runtime, node.view);
         history =
@@ -124,7 +135,7 @@ final class WebConsole {
                         runtime,
                         Map.of(
                                 "services",
-                                node.dispatcher::serviceChanges,
+                                () -> List.of(node.dispatcher.serviceChanges(), unconfirmed.list()),
                                 "configs",
                                 node.state.configs()::revision,
                                 "requests",
@@ -148,6 +159,12 @@ final class WebConsole {
                                 node.services.configs().reads(),
                                 node.services.instances().reads()));
         node.onClose(names.start(node.findings)::close);
+        var unconfirmed =
+                new UnconfirmedCheck(
+                        node.runtime,
+                        node.state.naming().unconfirmed(),
+                        SettingKeys.UNCONFIRMED_MAX.name());
+        node.onClose(unconfirmed.start(node.findings)::close);
     }
 
     /** Creates the directory of all nodes' clients from the connections of this node. */
@@ -186,6 +203,7 @@ final class WebConsole {
                 new ConsoleServiceEndpoints(
                         services.catalog(), services.instances(), checks, history),
                 new ServiceHistoryEndpoints(history, services.catalog()),
+                new UnconfirmedEndpoints(unconfirmedService()),
                 new ConsoleConfigEndpoints(
                         services.configs(),
                         new ConfigListService(services.configs(), configs, access),
@@ -200,6 +218,20 @@ final class WebConsole {
                         new DependencyService(access, clients, services.instances())),
                 new ImportEndpoint(transfers, node.runtime.tasks()),
                 new ClientSearch(clients, services.instances()));
+    }
+
+    private UnconfirmedService unconfirmedService() {
+        UnconfirmedInstances here = node.state.naming().unconfirmed();
+        UnconfirmedRemoval.Peers peers =
+                node.cluster
+                        .<UnconfirmedRemoval.Peers>map(
+                                cluster -> new PeerUnconfirmed(cluster.network()))
+                        .orElse(
+                                (_, service) ->
+                                        here.remove(service)
+                                                .thenApply(UnconfirmedRemoval.Done::of));
+        return new UnconfirmedService(
+                node.runtime, node.services.catalog().writer(), node.view, here, peers);
     }
 
     private WriteRefusals refusals() {

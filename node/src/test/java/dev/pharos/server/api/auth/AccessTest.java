@@ -113,6 +113,26 @@ final class AccessTest {
         assertThat(open).isEmpty();
     }
 
+    @Test
+    void letsOnlyAdministratorsRemoveTheUnconfirmedInstancesOfAllServices() throws Exception {
+        String admin = node.admin();
+        String writer = node.user(admin, "ann", "dev:*:*", "rw");
+        String reader = node.user(admin, "bob", "dev:*:*", "r");
+        String all = "/v3/admin/ops/instance/unconfirmed";
+        String one = all + "?namespaceId=dev&serviceName=orders";
+
+        assertThat(node.status("GET", one, "accessToken", reader)).isEqualTo(200);
+        assertThat(node.status("DELETE", one, "accessToken", reader)).isEqualTo(403);
+        assertThat(node.status("DELETE", one, "accessToken", writer)).isEqualTo(200);
+        assertThat(node.status("DELETE", all, "accessToken", writer)).isEqualTo(403);
+        assertThat(node.status("DELETE", all, "accessToken", admin)).isEqualTo(200);
+        for (String partial : List.of("?serviceName=", "?groupName=G", "?namespaceId=public")) {
+            assertThat(node.status("DELETE", all + partial, "accessToken", admin))
+                    .as(partial)
+                    .isEqualTo(400);
+        }
+    }
+
     /** A user without rights gets nothing but what is for every user. */
     @Test
     void refusesUsersWithoutRights() throws Exception {

@@ -28,6 +28,7 @@ import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.bootstrap.services.InMemoryCommandLog;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.query.PeerInstanceRecords;
+import dev.pharos.server.cluster.query.PeerUnconfirmed;
 import dev.pharos.server.cluster.raft.InProcessNetworks;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.fixtures.ManualRuntime;
@@ -41,19 +42,23 @@ import dev.pharos.server.service.naming.NamingWriter;
 import dev.pharos.server.service.naming.NodeAddresses;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.ServiceHistoryService;
+import dev.pharos.server.service.naming.UnconfirmedService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.log.CommitHandler;
 import dev.pharos.server.spi.log.StateMemoryLimits;
 import dev.pharos.server.spi.naming.InstanceRecords;
 import dev.pharos.server.spi.naming.LastChecks;
 import dev.pharos.server.spi.naming.Prober;
+import dev.pharos.server.spi.naming.SilentConnections;
 import dev.pharos.server.state.NamingStateMachine;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -70,6 +75,8 @@ final class ServiceHistoryTest {
     private static final String BY_OPERATOR =
             "request by (operator) from 127.0.0.9, application shop, client curl/8";
     private static final String BY_SCRIPT = "request from 127.0.0.8";
+    private static final String UNCONFIRMED =
+            "UNCONFIRMED the connections of several clients broke together";
     private static final Instance ONE = Instance.at(ORDERS, "127.0.1.1", 80);
     private static final ClientId CONNECTION = ClientId.connection("c1");
 
@@ -114,7 +121,9 @@ final class ServiceHistoryTest {
                             access);
             instances = new InstanceService(runtime, validator, writer, state);
             catalog = new ServiceCatalogService(validator, writer, state);
-            peers = PeerInstanceRecords.open(runtime, links.network(id), state);
+            peers =
+                    PeerInstanceRecords.open(
+                            runtime, links.network(id), state, state.unconfirmed());
             state.replica().joinCluster(new NodeIncarnation(id, 1));
             state.replica()
                     .onWrites(
@@ -251,16 +260,19 @@ final class ServiceHistoryTest {
 
     @Test
     void keepsWhatTheOthersKnowWhenANodeDies() {
+        running.forEach(node -> answerProbes(node, HealthCheckState.Result.REFUSED));
         done(c.instances.register(SCRIPT, ORDERS, CONNECTION, List.of(ONE)));
         done(c.instances.register(SCRIPT, ORDERS, persistent()));
         running.remove(c);
         links.drop(c.id);
         tellLiveness();
+        pass(2);
 
-        assertThat(reasons())
+        assertThat(reasons("&address=" + persistent().ip()))
+                .containsExactly("REGISTERED request from an unknown caller");
+        assertThat(reasons("&address=" + ONE.ip()))
                 .containsExactly(
                         "REGISTERED reported by node 127.0.0.1:8852; the reason is not known",
-                        "REGISTERED request from an unknown caller",
                         "REMOVED the node that owns its client is unreachable: 127.0.0.1:8852");
         assertThat(answer("").texts("silentNodes")).containsExactly("127.0.0.1:8852");
     }
@@ -270,12 +282,17 @@ final class ServiceHistoryTest {
         done(c.instances.register(SCRIPT, ORDERS, CONNECTION, List.of(ONE)));
         running.remove(c);
         tellLiveness();
+        pass(310);
+        c.runtime.pass(Duration.ofSeconds(310));
         running.add(c);
         tellLiveness();
 
         assertThat(reasons())
-                .hasSize(3)
-                .endsWith("REGISTERED the node that owns its client is reachable again");
+                .hasSize(4)
+                .endsWith(
+                        "UNCONFIRMED a node that the client may use is unreachable",
+                        "REMOVED it was unconfirmed for the longest allowed time",
+                        "REGISTERED the node that owns its client is reachable again");
     }
 
     @Test
@@ -385,6 +402,103 @@ final class ServiceHistoryTest {
         JsonObject found = get("instance/search?address=127.0.1.");
         assertThat(found.objects("gone")).hasSize(100);
         assertThat(found.text("goneTruncated", "")).isEqualTo("true");
+    }
+
+    @Test
+    void saysThatAnInstanceWasUnconfirmedForTooLong() {
+        breakThreeConnections();
+        pass(310);
+
+        assertThat(laterEventsOfPort(1))
+                .containsExactly(
+                        UNCONFIRMED, "REMOVED it was unconfirmed for the longest allowed time");
+    }
+
+    @Test
+    void recordsTheReturnOfClientsAndWhyTheLastInstanceLeaves() {
+        breakThreeConnections();
+        connect("again", 1);
+        connect("again", 2);
+        pass(60);
+
+        assertThat(laterEventsOfPort(1))
+                .containsExactly(UNCONFIRMED, "CONFIRMED the contact with its client is back");
+        assertThat(laterEventsOfPort(3))
+                .containsExactly(
+                        UNCONFIRMED,
+                        "REMOVED the contact with its client was lost, and the service"
+                                + " has enough confirmed instances");
+    }
+
+    @Test
+    void removesTheUnconfirmedInstancesOfAnotherNodeAndNamesASilentNode() {
+        breakThreeConnections();
+        links.drop(c.id);
+        var service =
+                new UnconfirmedService(
+                        a.runtime,
+                        a.catalog.writer(),
+                        ScriptedView.lost(),
+                        a.state.unconfirmed(),
+                        new PeerUnconfirmed(links.network(new NodeId("asking"))));
+
+        assertThat(done(service.remove(OPERATOR, Optional.empty())))
+                .isEqualTo(
+                        new UnconfirmedService.RemovalReport(
+                                3, List.of("127.0.0.1:8852"), List.of()));
+        pass(10);
+        assertThat(a.state.instances(ORDERS)).isEmpty();
+        assertThat(laterEventsOfPort(1))
+                .containsExactly(
+                        UNCONFIRMED, "REMOVED an operator has removed the unconfirmed instances");
+    }
+
+    @Test
+    void saysThatThePortOfAnUnconfirmedInstanceRefuses() {
+        answerProbes(b, HealthCheckState.Result.ALIVE);
+        breakThreeConnections();
+        answerProbes(b, HealthCheckState.Result.REFUSED);
+        pass(60);
+
+        assertThat(laterEventsOfPort(1))
+                .containsExactly(
+                        UNCONFIRMED,
+                        "REMOVED the contact with its client was lost,"
+                                + " and its port refuses connections");
+    }
+
+    private static void answerProbes(Node node, HealthCheckState.Result result) {
+        var outcome = new Prober.Outcome(result, 0);
+        node.state.observe(
+                (_, _, _, _) -> CompletableFuture.completedStage(outcome),
+                new SilentConnections() {
+                    @Override
+                    public Map<ClientId, Duration> findSilent() {
+                        return Map.of();
+                    }
+
+                    @Override
+                    public void closeReplaced(Collection<ClientId> clients) {}
+                });
+    }
+
+    private void breakThreeConnections() {
+        List.of(connect("first", 1), connect("first", 2), connect("first", 3))
+                .forEach(client -> b.instances.disconnect(client, ConnectionEnd.BROKEN));
+        pass(5);
+    }
+
+    private ClientId connect(String name, int port) {
+        ClientId client = ClientId.connection(name + port);
+        done(
+                b.instances.register(
+                        SCRIPT, ORDERS, client, List.of(Instance.at(ORDERS, ONE.ip(), port))));
+        return client;
+    }
+
+    /** Returns the events of an instance after its registration. */
+    private List<String> laterEventsOfPort(int port) {
+        return reasons("&address=" + ONE.ip() + ":" + port).stream().skip(1).toList();
     }
 
     private Node ownerOf(Instance instance) {

@@ -51,6 +51,8 @@ final class OpsSchemasTest {
                     // These schemas need measurements that a node takes only after a while.
                     "InstanceLoss",
                     "PushSample",
+                    // This schema needs clients that are lost together. The console's tests use it.
+                    "Unconfirmed",
                     // A slow reader gets only the last event of an import.
                     "ImportProgress");
 
@@ -299,6 +301,8 @@ final class OpsSchemasTest {
         awaitText("GET /instance/list", "serviceName=db", "lastCheck");
         call("GET /instance/list", "serviceName=web");
         call("GET /instance/list", "serviceName=shop");
+        call("GET /instance/unconfirmed", "serviceName=shop");
+        call("DELETE /instance/unconfirmed", "");
         call("GET /service/list", "");
         call("GET /service/troubled", "");
         awaitText("GET /service/dependencies", "serviceName=db", "shop");

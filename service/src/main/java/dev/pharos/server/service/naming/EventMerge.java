@@ -149,6 +149,7 @@ final class EventMerge {
                     EventReason.NoHeartbeat _,
                     EventReason.ConnectionEnded _,
                     EventReason.NodeOutOfReach _,
+                    EventReason.ContactLost _,
                     EventReason.Checked _ ->
                     FIRST_HAND;
         };

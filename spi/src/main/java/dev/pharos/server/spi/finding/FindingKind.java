@@ -1031,6 +1031,27 @@ public enum FindingKind {
                     + " namespace id, so they get no configurations or services from that"
                     + " namespace: {clients}",
             "set the namespace of these clients to the id {id}, and restart them"),
+    INSTANCES_UNCONFIRMED(
+            WARNING,
+            CLUSTER,
+            "{event}, so unconfirmed instances ({count} in total) stay listed until"
+                    + " {time} at the latest.\n"
+                    + "Consumers still call these instances, although some may be dead. The"
+                    + " affected services are: {services}",
+            "check the proxy and the network between the clients and the nodes. If you"
+                    + " know that the instances are dead, run `pharos service"
+                    + " remove-unconfirmed`"),
+    INSTANCES_OF_MISSING_NODE(
+            "instances-unconfirmed",
+            WARNING,
+            CLUSTER,
+            "a node is unreachable, so unconfirmed instances ({count} in total) stay"
+                    + " listed until {time} at the latest.\n"
+                    + "Consumers still call these instances, although some may be dead. The"
+                    + " affected services are: {services}",
+            "start the missing node, or repair the network between the nodes. If you"
+                    + " know that the instances are dead, run `pharos service"
+                    + " remove-unconfirmed`"),
     INSTANCES_NOT_CHECKED(
             WARNING,
             CLUSTER,

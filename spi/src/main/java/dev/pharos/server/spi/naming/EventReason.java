@@ -1,6 +1,7 @@
 package dev.pharos.server.spi.naming;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.naming.UnconfirmedInstance;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Principal;
 import java.util.List;
@@ -66,6 +67,9 @@ public sealed interface EventReason {
         }
     }
 
+    /** The instance has become unconfirmed. */
+    record ContactLost(UnconfirmedInstance.Reason cause) implements EventReason {}
+
     /** A health check by this node caused the event. */
     record Checked(Prober.Outcome outcome) implements EventReason {}
 
@@ -102,6 +106,23 @@ public sealed interface EventReason {
         /** A request caused the event, but this node does not know the caller. */
         REQUEST_ELSEWHERE,
         /** A health check caused the event, but this node does not know the result of the check. */
-        CHECK_ELSEWHERE
+        CHECK_ELSEWHERE,
+
+        /** The contact with the client of an unconfirmed instance is back. */
+        CONTACT_BACK,
+
+        /** The port of an unconfirmed instance has refused a connection. */
+        PORT_REFUSED,
+
+        /** The instance has been unconfirmed for the longest allowed time. */
+        UNCONFIRMED_TOO_LONG,
+
+        /** An operator has removed the unconfirmed instance. */
+        REMOVED_BY_OPERATOR,
+
+        /**
+         * The service has enough confirmed instances, so it does not need the unconfirmed instance.
+         */
+        ENOUGH_CONFIRMED
     }
 }

@@ -17,7 +17,13 @@ public record InstanceEvent(
         HEALTHY,
         UNHEALTHY,
         ENABLED,
-        DISABLED
+        DISABLED,
+
+        /** The instance stays listed although the contact with its client is lost. */
+        UNCONFIRMED,
+
+        /** The instance is no longer unconfirmed, and is still listed. */
+        CONFIRMED
     }
 
     public InstanceEvent at(long otherMillis) {

@@ -1,0 +1,121 @@
+package dev.pharos.server.cli.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.core.model.Language;
+import dev.pharos.server.api.auth.RunningNode;
+import dev.pharos.server.api.grpc.RpcProbe;
+import dev.pharos.server.api.grpc.TcpRelay;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What an operator sees and does after a proxy has dropped three living providers. */
+final class RemoveUnconfirmedCliTest {
+    private static final String BROKE = "the connections of several clients broke together";
+
+    private final RunningNode node;
+    private final List<AutoCloseable> opened = new ArrayList<>();
+
+    RemoveUnconfirmedCliTest() throws Exception {
+        node = new RunningNode(Settings.standard().with(SettingKeys.AUTH_ADMIN, false));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable one : opened) {
+            one.close();
+        }
+        node.close();
+    }
+
+    @Test
+    void showsAndRemovesUnconfirmedInstances() throws IOException {
+        int returning = listen();
+        try (TcpRelay proxy = new TcpRelay(node.assembly().grpcPort())) {
+            register(proxy.port(), "orders", listen());
+            register(proxy.port(), "carts", listen());
+            register(proxy.port(), "users", returning);
+        }
+        await().untilAsserted(
+                        () ->
+                                assertThat(get("/actuator/health"))
+                                        .contains("instances-unconfirmed", BROKE, "3 in total"));
+        assertThat(get("/actuator/prometheus")).contains("pharos_unconfirmed_instances 3.0");
+        assertThat(run("show", "orders"))
+                .contains("UNCONFIRMED", BROKE, "pharos service remove-unconfirmed orders");
+        assertThat(run("show", "orders", "--json")).contains("\"reason\":\"CONNECTIONS_BROKE\"");
+        assertThat(get("/v1/ns/instance/list?serviceName=orders"))
+                .contains("\"healthy\":true")
+                .doesNotContainIgnoringCase("unconfirmed");
+
+        register(node.assembly().grpcPort(), "users", returning);
+        await().untilAsserted(
+                        () ->
+                                assertThat(run("history", "users"))
+                                        .containsPattern(
+                                                " confirmed .* the contact with its"
+                                                        + " client is back"));
+
+        assertThat(run("remove-unconfirmed", "")).startsWith("2 ");
+        assertThat(run("remove-unconfirmed", "--namespace", "dev"))
+                .startsWith("2 ")
+                .contains("need a SERVICE");
+        assertThat(run("remove-unconfirmed", "orders"))
+                .isEqualTo("0 removed 1 unconfirmed instance");
+        assertThat(run("remove-unconfirmed", "--json"))
+                .isEqualTo("0 {\"removed\":1,\"silentNodes\":[],\"olderNodes\":[]}");
+
+        await().until(() -> !get("/actuator/health").contains("instances-unconfirmed"));
+        assertThat(run("history", "orders"))
+                .containsPattern(" removed .* an operator has removed")
+                .containsPattern(" unconfirmed .* " + BROKE)
+                .doesNotContain(" confirmed ");
+        assertThat(run("show", "users")).contains(":" + returning).doesNotContain("UNCONFIRMED");
+    }
+
+    /** Opens the port of a living provider. */
+    private int listen() throws IOException {
+        ServerSocket socket = new ServerSocket(0, 100, InetAddress.ofLiteral("127.0.0.1"));
+        opened.add(socket);
+        return socket.getLocalPort();
+    }
+
+    private void register(int grpcPort, String service, int port) {
+        RpcProbe client = RpcProbe.to(grpcPort);
+        opened.add(client);
+        client.setUp("{\"labels\": {\"module\": \"naming\"}}");
+        String request =
+                """
+   {"type": "registerInstance", "groupName": "DEFAULT_GROUP", "serviceName": "%s",
+    "instance": {"ip": "127.0.0.1", "port": %d}}"""
+                        .formatted(service, port);
+        assertThat(RpcProbe.json(client.ask("InstanceRequest", request)))
+                .contains("\"resultCode\":200");
+    }
+
+    private String get(String path) {
+        return node.answer("GET", path, "");
+    }
+
+    /** Returns the exit code and all output of a subcommand of {@code service}. */
+    private String run(String... words) {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text);
+        List<String> line = new ArrayList<>(List.of("service"));
+        line.addAll(List.of(words));
+        line.addAll(List.of("--server", "127.0.0.1:" + node.assembly().httpPort()));
+        int status = CliMain.run(Language.ENGLISH, out, out, line.toArray(String[]::new));
+        return status + " " + text.toString().strip();
+    }
+}

@@ -1,0 +1,138 @@
+package dev.pharos.server.cluster.query;
+
+import static dev.pharos.server.spi.StageFailures.await;
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.UnconfirmedInstance;
+import dev.pharos.core.naming.UnconfirmedInstance.Reason;
+import dev.pharos.server.cluster.raft.InProcessNetworks;
+import dev.pharos.server.fixtures.ManualRuntime;
+import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.naming.AddressFilter;
+import dev.pharos.server.spi.naming.EventReason;
+import dev.pharos.server.spi.naming.EventReason.Plain;
+import dev.pharos.server.spi.naming.InstanceEvent;
+import dev.pharos.server.spi.naming.InstanceEvent.Kind;
+import dev.pharos.server.spi.naming.InstanceRecords;
+import dev.pharos.server.spi.naming.UnconfirmedInstances;
+import dev.pharos.server.spi.naming.UnconfirmedRemoval;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The queries about unconfirmed instances, between nodes of this release and of release 0.5.0. */
+final class PeerInstanceRecordsTest {
+    private static final NodeId NEW = new NodeId("new");
+    private static final NodeId OLD = new NodeId("old");
+    private static final ServiceName ORDERS = new ServiceName(Namespace.PUBLIC, "G", "orders");
+    private static final Instance.Address ADDRESS = new Instance.Address("127.0.0.1", 1, "DEFAULT");
+    private static final AddressFilter ANY = new AddressFilter("");
+    private static final List<InstanceEvent> EVENTS =
+            List.of(
+                    event(Kind.UNCONFIRMED, new EventReason.ContactLost(Reason.CLIENTS_SILENT)),
+                    event(Kind.CONFIRMED, Plain.CONTACT_BACK),
+                    event(Kind.REMOVED, Plain.PORT_REFUSED),
+                    event(Kind.REMOVED, Plain.ENOUGH_CONFIRMED),
+                    event(Kind.REMOVED, Plain.UNCONFIRMED_TOO_LONG),
+                    event(Kind.REMOVED, Plain.REMOVED_BY_OPERATOR));
+
+    private final ManualRuntime runtime = new ManualRuntime();
+    private final InProcessNetworks links = new InProcessNetworks();
+    private final PeerNetwork asking = links.network(new NodeId("asking"));
+    private final Records records = new Records();
+
+    /** The old node knows only the first three queries, and passes them on to the new node. */
+    PeerInstanceRecordsTest() {
+        PeerInstanceRecords.open(runtime, links.network(NEW), records, records);
+        PeerNetwork old = links.network(OLD);
+        var topic = PeerNetwork.Topic.INSTANCE_RECORDS;
+        old.handle(
+                topic,
+                (_, message) ->
+                        message[0] <= 3
+                                ? old.request(NEW, topic, message, Duration.ofMinutes(1))
+                                : unknownQuery(message[0]));
+    }
+
+    private static CompletionStage<byte[]> unknownQuery(int number) {
+        return CompletableFuture.failedStage(
+                new PeerNetwork.FailureException(
+                        "found the unknown query " + number + " at byte 1 of 2"));
+    }
+
+    @AfterEach
+    void close() {
+        links.close();
+    }
+
+    @Test
+    void sendsAllEventsToThisRelease() {
+        var peer = new PeerInstanceRecords(runtime, asking, NEW);
+
+        assertThat(await(peer.events(ORDERS))).isEqualTo(EVENTS);
+        assertThat(await(peer.removals(ANY)).getFirst().event()).isEqualTo(EVENTS.getLast());
+    }
+
+    @Test
+    void usesOnlyOlderKindsAndReasonsWithAnOlderRelease() {
+        var peer = new PeerInstanceRecords(runtime, asking, OLD);
+        InstanceEvent notBack = event(Kind.REMOVED, Plain.CLIENT_NOT_BACK);
+        InstanceEvent requested = event(Kind.REMOVED, Plain.REQUEST_ELSEWHERE);
+
+        assertThat(await(peer.events(ORDERS)))
+                .containsExactly(notBack, notBack, notBack, requested);
+        assertThat(await(peer.removals(ANY)).getFirst().event()).isEqualTo(requested);
+    }
+
+    @Test
+    void tellsAnOlderNodeFromAnUnreachableNode() {
+        var peers = new PeerUnconfirmed(asking);
+
+        assertThat(await(peers.remove(NEW, Optional.of(ORDERS))))
+                .isEqualTo(UnconfirmedRemoval.Done.of(records.list()));
+        assertThat(await(peers.remove(OLD, Optional.empty())))
+                .isEqualTo(new UnconfirmedRemoval.TooOld());
+        assertThat(peers.remove(new NodeId("gone"), Optional.empty())).isCompletedExceptionally();
+    }
+
+    private static InstanceEvent event(Kind kind, EventReason reason) {
+        return new InstanceEvent(0, ADDRESS, kind, reason);
+    }
+
+    private static final class Records implements InstanceRecords, UnconfirmedInstances {
+        @Override
+        public CompletionStage<List<InstanceEvent>> events(ServiceName service) {
+            return completedStage(EVENTS);
+        }
+
+        @Override
+        public CompletionStage<List<Removal>> removals(AddressFilter filter) {
+            return completedStage(List.of(new Removal(ORDERS, EVENTS.getLast())));
+        }
+
+        @Override
+        public CompletionStage<List<Contact>> contacts(
+                ServiceName service, List<Instance.Address> addresses) {
+            return completedStage(List.of());
+        }
+
+        @Override
+        public List<UnconfirmedInstance> list() {
+            return List.of(new UnconfirmedInstance(ORDERS, ADDRESS, Reason.CLIENTS_SILENT, 0, 1));
+        }
+
+        @Override
+        public CompletionStage<List<UnconfirmedInstance>> remove(Optional<ServiceName> service) {
+            return completedStage(service.equals(Optional.of(ORDERS)) ? list() : List.of());
+        }
+    }
+}

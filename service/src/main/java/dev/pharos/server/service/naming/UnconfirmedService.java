@@ -1,0 +1,127 @@
+package dev.pharos.server.service.naming;
+
+import dev.pharos.core.model.Phrase;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.UnconfirmedInstance;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.NodeAnswer;
+import dev.pharos.server.spi.naming.UnconfirmedInstances;
+import dev.pharos.server.spi.naming.UnconfirmedRemoval;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Lets operators list and remove unconfirmed instances.
+ *
+ * <p>Methods throw a {@code Denied} fault if the caller lacks the permission. The class is
+ * thread-safe and never blocks.
+ */
+public record UnconfirmedService(
+        NodeRuntime runtime,
+        NamingWriter writer,
+        ClusterView view,
+        UnconfirmedInstances here,
+        UnconfirmedRemoval.Peers peers) {
+    /**
+     * An instance that stays listed although the contact with its client is lost.
+     *
+     * @param since the time when the contact was lost, in milliseconds since 1970
+     * @param until the latest time at which the instance is removed unless its client returns, in
+     *     milliseconds since 1970
+     */
+    public record Unconfirmed(
+            String ip,
+            int port,
+            String clusterName,
+            UnconfirmedInstance.Reason reason,
+            long since,
+            long until) {}
+
+    /**
+     * The result of removing unconfirmed instances.
+     *
+     * @param removed the number of different instances that the answering nodes have removed
+     * @param silentNodes the nodes that did not answer. They may still list unconfirmed instances.
+     * @param olderNodes the nodes whose release has no unconfirmed instances. They remove the
+     *     instances of their clients after the usual timeouts.
+     */
+    public record RemovalReport(int removed, List<String> silentNodes, List<String> olderNodes) {}
+
+    public List<Unconfirmed> list(Caller caller, ServiceName service) {
+        writer.access().requireRead(caller, service);
+        long offsetMillis = runtime.millis() - runtime.steadyMillis();
+        return here.list().stream()
+                .filter(one -> one.service().equals(service))
+                .map(
+                        one ->
+                                new Unconfirmed(
+                                        one.address().ip(),
+                                        one.address().port(),
+                                        one.address().cluster(),
+                                        one.reason(),
+                                        one.sinceMillis() + offsetMillis,
+                                        one.untilMillis() + offsetMillis))
+                .toList();
+    }
+
+    /**
+     * Removes unconfirmed instances on all nodes. Like a deregistration, the removal is recorded in
+     * the log file and not in the audit trail, so it needs no quorum.
+     *
+     * @param service the only service to change, or empty for all services, which only an
+     *     administrator may change
+     */
+    public CompletionStage<RemovalReport> remove(Caller caller, Optional<ServiceName> service) {
+        if (service.isPresent()) {
+            writer.requireWrite(caller, service.get());
+        } else {
+            writer.access().requireAdmin(caller, new Phrase("the instances of all services"));
+        }
+        ClusterView.Cluster cluster = view.now();
+        return NodeAnswer.askAll(
+                        cluster,
+                        id ->
+                                id.equals(cluster.self())
+                                        ? removeHere(service)
+                                        : peers.remove(id, service))
+                .thenApply(UnconfirmedService::merge)
+                .thenCompose(report -> log(caller, service, report));
+    }
+
+    private CompletionStage<UnconfirmedRemoval> removeHere(Optional<ServiceName> service) {
+        return here.remove(service).thenApply(UnconfirmedRemoval.Done::of);
+    }
+
+    private static RemovalReport merge(List<NodeAnswer<UnconfirmedRemoval>> answers) {
+        Set<UnconfirmedRemoval.Place> removed = new HashSet<>();
+        List<String> older = new ArrayList<>();
+        for (NodeAnswer<UnconfirmedRemoval> answer : answers) {
+            switch (answer.value().orElse(null)) {
+                case UnconfirmedRemoval.Done(var instances) -> removed.addAll(instances);
+                case UnconfirmedRemoval.TooOld _ -> older.add(answer.address());
+                case null -> {}
+            }
+        }
+        return new RemovalReport(removed.size(), NodeAnswer.silent(answers), List.copyOf(older));
+    }
+
+    private CompletionStage<RemovalReport> log(
+            Caller caller, Optional<ServiceName> service, RemovalReport report) {
+        String line =
+                "remove-unconfirmed service=%s removed=%d silentNodes=%s olderNodes=%s"
+                        .formatted(
+                                service.map(Object::toString).orElse("*"),
+                                report.removed(),
+                                report.silentNodes(),
+                                report.olderNodes());
+        return writer.decisions()
+                .logOutcome(caller, () -> line, CompletableFuture.completedStage(report));
+    }
+}
