@@ -37,6 +37,12 @@ public final class LossCensus {
     private static final long RETURNED_MILLIS = 30_000;
 
     /**
+     * If a client is lost again within this time, its earlier loss continues. A client can seem to
+     * be back while a report is late, or while its silent connection is being closed.
+     */
+    private static final long RELAPSE_MILLIS = 5_000;
+
+    /**
      * The time in which clients register again after a failure of their node, if nothing else is
      * wrong.
      */
@@ -119,11 +125,12 @@ public final class LossCensus {
     /** Records that a client is lost, or is still lost. */
     public void add(Client client, Loss loss, long nowMillis) {
         Entry entry = entries.get(client.id());
-        if (entry == null || entry.returnedMillis != NOT_YET) {
+        if (entry == null || entry.returnedMillis < nowMillis - RELAPSE_MILLIS) {
             entry = new Entry(client, loss);
             entries.put(client.id(), entry);
         }
         entry.isSeen = true;
+        entry.returnedMillis = NOT_YET;
         entry.isFailingOver =
                 loss.cause().isNodeFailure()
                         && nowMillis - entry.onset.second() * SECOND_MILLIS < FAILOVER_MILLIS;

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The rule for lost clients on one node. Each letter is the address of one provider. */
@@ -119,6 +120,21 @@ final class ExpiryCheckTest {
         register(ORDERS, ClientId.connection("new b"), "b");
         assertThat(callableAfter(30_000)).isEqualTo("abc");
         assertThat(callableAfter(1_000)).isEqualTo("ab");
+    }
+
+    /** The gRPC server forgets a connection a moment before the state machine learns of its end. */
+    @Test
+    void keepsAProviderIfACheckRunsWhileItsConnectionIsBeingClosed() {
+        connect(ORDERS, "abc");
+        Map<ClientId, Long> silent = new TreeMap<>();
+        List.of("a", "b", "c").forEach(id -> silent.put(ClientId.connection(id), 0L));
+        state.ephemeral().updateSilentConnections(silent, now);
+        callableAfter(25_000);
+        silent.remove(ClientId.connection("a"));
+        state.ephemeral().updateSilentConnections(silent, now);
+        callableAfter(100);
+        close(ConnectionEnd.TIMED_OUT, "a");
+        assertThat(callableAfter(1_000)).isEqualTo("abc");
     }
 
     @Test
