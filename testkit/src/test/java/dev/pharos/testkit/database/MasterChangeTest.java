@@ -122,7 +122,11 @@ final class MasterChangeTest {
     }
 
     private static StorageSettings behind(DatabaseProxy proxy) {
-        String url = "jdbc:mysql://127.0.0.1:" + proxy.port() + "/nacos";
+        return behind(proxy, "");
+    }
+
+    private static StorageSettings behind(DatabaseProxy proxy, String parameters) {
+        String url = "jdbc:mysql://127.0.0.1:" + proxy.port() + "/nacos" + parameters;
         return new StorageSettings(
                 List.of(
                         new StorageSettings.Database(
@@ -154,6 +158,26 @@ final class MasterChangeTest {
             assertThat(second.rows("nacos", "SELECT content FROM config_info"))
                     .containsExactly(List.of("two"));
             assertThat(history.load(2)).isPresent();
+        }
+    }
+
+    /** Each answer arrives in time, but the whole login outlasts the pool's wait of one second. */
+    @Test
+    void readsTheHistoryWhileANewConnectionIsSlow() throws Exception {
+        try (StorageNode node =
+                        StorageNode.start(StorageNode.settings(first, NacosDatabase.OPERATOR));
+                DatabaseProxy proxy = DatabaseProxy.start(first.port());
+                DatabaseHistoryStore history =
+                        new DatabaseHistoryStore(
+                                behind(proxy, "?connectTimeout=60000&socketTimeout=60000"),
+                                fault -> fault)) {
+            publish(node, "a", "one");
+            assertThat(history.load(1)).isPresent();
+            proxy.delayAnswers(Duration.ofMillis(400));
+
+            history.reconnect(0);
+
+            assertThat(history.load(1)).isPresent();
         }
     }
 

@@ -13,8 +13,10 @@ import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.DatabaseAddress;
 import dev.pharos.server.storage.dialect.SqlErrors;
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * configuration data is served from memory.
  */
 public final class DatabaseHistoryStore implements DatabaseHistory {
+    /** Ends the wait for a login even if the URL turns off the timeouts of the driver. */
+    private static final int POOL_TIMEOUTS_MAX = 10;
+
     private final StorageSettings settings;
     private final List<DatabaseAddress> addresses;
     private final UnaryOperator<Fault> named;
@@ -91,7 +96,7 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
         for (int tried = 1; ; tried++) {
             int address = current;
             try {
-                return pool(address).getConnection();
+                return borrow(pool(address));
             } catch (SQLException e) {
                 current = (address + 1) % count;
                 if (tried >= count) {
@@ -99,6 +104,40 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
                 }
             }
         }
+    }
+
+    /**
+     * Takes a connection from the pool. Fails if the driver reports an error, or if all connections
+     * stay in use.
+     *
+     * <p>The pool logs in on its own thread, and its timeout also runs during that login and during
+     * a pause of this process. So that timeout alone does not mean that the database has failed.
+     * This method waits for the result of the login, which has the same timeouts as the node's
+     * other connections.
+     */
+    private static Connection borrow(HikariDataSource pool) throws SQLException {
+        for (int timeouts = 1; ; timeouts++) {
+            try {
+                return pool.getConnection();
+            } catch (SQLTransientConnectionException e) {
+                // A pause of the machine also makes the socket of a login time out. The pool then
+                // starts another login, whose result decides.
+                boolean hasFailed = e.getCause() != null && (timeouts > 1 || !isSocketTimeout(e));
+                boolean isLoggingIn =
+                        !hasFailed
+                                && pool.getHikariPoolMXBean().getActiveConnections()
+                                        < pool.getMaximumPoolSize();
+                if (!isLoggingIn || timeouts == POOL_TIMEOUTS_MAX) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static boolean isSocketTimeout(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return failure instanceof SocketTimeoutException
+                || (cause != null && isSocketTimeout(cause));
     }
 
     @Override
