@@ -25,7 +25,14 @@ public enum EarlierRelease {
     FIRST("aeb6649", "dev.pharos.server.boot.Main"),
     SECOND("9a5055dd", "dev.pharos.server.bootstrap.Main"),
     THIRD("9a4c9cf5", "dev.pharos.server.bootstrap.Main"),
-    LAST("b69f7025", "dev.pharos.server.bootstrap.Main");
+    FOURTH("b69f7025", "dev.pharos.server.bootstrap.Main"),
+    LAST("be9f0c9f", "dev.pharos.server.bootstrap.Main");
+
+    /** The modules of a node. The first four releases have only {@code core} and {@code server}. */
+    private static final List<String> MODULES =
+            List.of(
+                    "core", "spi", "support", "service", "cluster", "storage", "api", "remote",
+                    "node", "cli", "server");
 
     private static final Map<EarlierRelease, ServerBuild> BUILDS = new HashMap<>();
 
@@ -61,11 +68,15 @@ public enum EarlierRelease {
         assertThat(run(git)).isZero();
         assertThat(run("tar", "-xf", archive.toString(), "-C", sources.toString())).isZero();
 
-        String libraries = libraries(sources);
+        List<String> modules =
+                MODULES.stream().filter(one -> Files.isDirectory(sources.resolve(one))).toList();
+        String libraries = libraries(sources, modules);
         Path classes = Files.createDirectories(sources.resolve("classes"));
-        List<String> options = new ArrayList<>(List.of("-nowarn", "-proc:none"));
+        List<String> options = new ArrayList<>(List.of("-nowarn", "-proc:none", "-parameters"));
         options.addAll(List.of("-cp", libraries, "-d", classes.toString()));
-        for (String module : List.of("core", "server")) {
+        List<String> classpath = new ArrayList<>(List.of(classes.toString()));
+        for (String module : modules) {
+            classpath.add(sources.resolve(module).resolve("target/classes").toString());
             try (Stream<Path> files = Files.walk(sources.resolve(module).resolve("src/main"))) {
                 files.map(Path::toString).filter(f -> f.endsWith(".java")).forEach(options::add);
             }
@@ -75,17 +86,20 @@ public enum EarlierRelease {
                 ToolProvider.getSystemJavaCompiler()
                         .run(null, messages, messages, options.toArray(String[]::new));
         assertThat(result).as(messages.toString(UTF_8)).isZero();
-        Path resources = sources.resolve("server/src/main/resources");
-        String classpath = String.join(File.pathSeparator, "" + classes, "" + resources, libraries);
-        return new ServerBuild(classpath, main, compareTo(THIRD) >= 0);
+        classpath.add(libraries);
+        return new ServerBuild(
+                String.join(File.pathSeparator, classpath), main, compareTo(THIRD) >= 0);
     }
 
     /**
-     * Lets Maven fetch the libraries of the release without building it, and returns their
-     * classpath.
+     * Lets Maven fetch the libraries and copy the resources of the release, without compiling it.
+     * Returns the classpath of the libraries.
      */
-    private static String libraries(Path sources) throws IOException, InterruptedException {
-        Files.createDirectories(sources.resolve("core/target/classes"));
+    private static String libraries(Path sources, List<String> modules)
+            throws IOException, InterruptedException {
+        for (String module : modules) {
+            Files.createDirectories(sources.resolve(module).resolve("target/classes"));
+        }
         assertThat(
                         run(
                                 "../.mvn/run",
@@ -93,15 +107,15 @@ public enum EarlierRelease {
                                 "-f",
                                 sources.resolve("pom.xml").toString(),
                                 "-pl",
-                                "core,server",
+                                String.join(",", modules),
                                 "-Dspotless.check.skip",
                                 "-Dcheckstyle.skip",
                                 "-Denforcer.skip",
                                 "-Dmaven.main.skip",
-                                "-Dmaven.resources.skip",
+                                "-Dmaven.test.skip",
                                 "-DincludeScope=runtime",
                                 "-Dmdep.outputFile=target/libraries",
-                                "compile",
+                                "test-compile",
                                 "dependency:build-classpath"))
                 .isZero();
         return Files.readString(sources.resolve("server/target/libraries")).strip();

@@ -106,13 +106,13 @@ final class RollingUpgradeFaultIT {
     }
 
     /**
-     * The last release cannot read codes, so audit entries stay English until its last node is
+     * The fourth release cannot read codes, so audit entries stay English until its last node is
      * upgraded.
      */
     @Test
     void storesCodesAfterTheLastUpgrade() throws Exception {
         try (NodeCluster cluster =
-                NodeCluster.startFrom(EarlierRelease.LAST.build(), NODES.resolve("codes"), 3)) {
+                NodeCluster.startFrom(EarlierRelease.FOURTH.build(), NODES.resolve("codes"), 3)) {
             NodeProcess first = cluster.nodes().getFirst();
             NodeProcess last = cluster.nodes().getLast();
             cluster.nodes().subList(0, 2).forEach(node -> upgrade(cluster, node));
@@ -146,7 +146,7 @@ final class RollingUpgradeFaultIT {
         }
     }
 
-    private static void upgrade(NodeCluster cluster, NodeProcess node) {
+    static void upgrade(NodeCluster cluster, NodeProcess node) {
         node.stop();
         node.restartWith(ServerBuild.current());
         cluster.awaitLeader();

@@ -36,7 +36,7 @@ final class StoredDataTest {
     private static final Path STORED = Path.of("src", "test", "resources", "compatibility");
     private static final Path FORMAT_1 = STORED.resolve("format-1").toAbsolutePath();
 
-    private static final int LAST_FORMAT = 4;
+    private static final int LAST_FORMAT = 5;
 
     /** Password of all users from format 2 on. */
     private static final String PASSWORD = "Kept-password-1";
@@ -101,18 +101,19 @@ final class StoredDataTest {
 
     @Tag("all")
     @ParameterizedTest
-    @ValueSource(ints = {2, 3})
+    @ValueSource(ints = {2, 3, 4})
     void opensTheDataOfAnOlderFormat(int format) throws Exception {
         opensADataFolderAndBackups(format);
         opensMysql(format);
     }
 
-    @Test
     @Tag("all")
-    void opensPostgresql() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {4, LAST_FORMAT})
+    void opensPostgresql(int format) throws Exception {
         try (PostgreSql server = PostgreSql.start(NODES.resolve("database-postgresql"))) {
             opensADatabase(
-                    LAST_FORMAT,
+                    format,
                     server,
                     dump -> {
                         server.recreate("nacos");

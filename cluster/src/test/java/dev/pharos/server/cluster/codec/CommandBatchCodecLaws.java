@@ -34,7 +34,8 @@ final class CommandBatchCodecLaws {
                     IntStream.concat(IntStream.rangeClosed(12, 14), IntStream.rangeClosed(75, 108))
                             .boxed()
                             .collect(Collectors.toSet()),
-                    Set.of(15, 109, 110, 111, 112, 113, 114, 115, 116, 117));
+                    Set.of(15, 109, 110, 111, 112, 113, 114, 115, 116, 117),
+                    Set.of(118));
 
     private final StringPool strings = new StringPool(); // shared by all entries of a test
 
