@@ -4,7 +4,6 @@ import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Api.NAMING_V1;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
-import static dev.pharos.server.api.naming.NamingParams.CLUSTER;
 import static dev.pharos.server.api.naming.NamingParams.DOM;
 import static dev.pharos.server.api.naming.NamingParams.HEALTHY_ONLY;
 import static dev.pharos.server.api.naming.NamingParams.LISTED_SERVICE_V1;
@@ -77,9 +76,9 @@ public record DiscoveryEndpoints(
                                 CLUSTERS,
                                 HEALTHY_ONLY)
                         .immediate(request -> list(request, request.get(SERVICE))),
-                get(USER, "Lists the enabled instances of one cluster of a service")
+                get(USER, "Lists the enabled instances of a service")
                         .at("/v3/client/ns/instance/list")
-                        .takes(SERVICE, CLUSTER, HEALTHY_ONLY)
+                        .takes(SERVICE, CLUSTERS, HEALTHY_ONLY)
                         .immediate(this::listV3),
                 get(
                                 USER,
@@ -127,7 +126,8 @@ public record DiscoveryEndpoints(
 
     private HttpResponse listV3(Request request) {
         ServiceName service = request.get(SERVICE);
-        InstanceFilter filter = new InstanceFilter(request.get(CLUSTER), request.get(HEALTHY_ONLY));
+        InstanceFilter filter =
+                new InstanceFilter(request.get(CLUSTERS), request.get(HEALTHY_ONLY));
         return Results.list(
                 filter.of(instances.view(request.caller(), service).value()).instances(),
                 InstanceJson.withoutId(service));

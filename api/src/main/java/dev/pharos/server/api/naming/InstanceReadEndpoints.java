@@ -58,6 +58,8 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
                     NAMESPACE,
                     text("serviceName").required(),
                     (namespace, name) -> GroupedNames.service(namespace, null, name));
+    private static final Param<String> LISTED_CLUSTER =
+            text("clusterName").about("the default is all clusters").or("");
     private static final Param<Boolean> ENABLED_ONLY = text("enabledOnly").flag().or(false);
 
     @Override
@@ -67,13 +69,13 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
                         .at("/v1/ns/instance", "/v2/ns/instance", "/v3/admin/ns/instance")
                         .takes(SERVICE, SHOWN)
                         .immediate(this::detail),
-                get(USER, "Lists all instances of one cluster of a service")
+                get(USER, "Lists all instances of a service")
                         .at("/v3/admin/ns/instance/list")
-                        .takes(SERVICE, CLUSTER, HEALTHY_ONLY)
+                        .takes(SERVICE, LISTED_CLUSTER, HEALTHY_ONLY)
                         .immediate(this::list),
-                get(USER, "Lists all instances in one cluster of a service, with pagination")
+                get(USER, "Lists all instances of a service, with pagination")
                         .at("/v3/console/ns/instance/list")
-                        .takes(SERVICE, CLUSTER, HEALTHY_ONLY, PAGE)
+                        .takes(SERVICE, LISTED_CLUSTER, HEALTHY_ONLY, PAGE)
                         .immediate(this::list),
                 get(USER, "Lists all instances of a service, with pagination")
                         .at("/v2/ns/catalog/instances")
@@ -109,7 +111,7 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
                                 .texts("metadata", found.metadata()));
     }
 
-    /** Lists the instances of a cluster. Only the console API has pages. */
+    /** Lists the instances of one cluster or of all clusters. Only the console API has pages. */
     private HttpResponse list(Request request) {
         ServiceName service = request.get(SERVICE);
         if (instances.find(request.caller(), service).isEmpty()) {
@@ -118,9 +120,10 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
             return Results.refusal(
                     404, ResultCode.SERVER_ERROR, "service " + service.grouped() + " is not found");
         }
+        String cluster = request.get(LISTED_CLUSTER);
         List<Instance> all =
                 instances.view(request.caller(), service).value().instances().stream()
-                        .filter(one -> one.cluster().equals(request.get(CLUSTER)))
+                        .filter(one -> cluster.isEmpty() || one.cluster().equals(cluster))
                         .filter(one -> one.healthy() || !request.get(HEALTHY_ONLY))
                         .toList();
         return request.api() == Api.CONSOLE_V3
