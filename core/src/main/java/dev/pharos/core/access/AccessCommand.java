@@ -194,7 +194,7 @@ public sealed interface AccessCommand extends Command<Outcome> {
     record RecordChange(String change, Author author, long atMillis) implements AccessCommand {
 
         @Override
-        public RecordChange inEnglish() {
+        public RecordChange forOlderRelease() {
             return new RecordChange(Phrase.decode(change).english(), author, atMillis);
         }
     }
@@ -215,7 +215,7 @@ public sealed interface AccessCommand extends Command<Outcome> {
         }
 
         @Override
-        public AccessCommand inEnglish() {
+        public AccessCommand forOlderRelease() {
             return command;
         }
     }

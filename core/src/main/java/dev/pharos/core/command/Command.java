@@ -17,10 +17,11 @@ public interface Command<O extends Outcome> {
     Declaration declaration();
 
     /**
-     * Returns the same command with English texts instead of codes. Only a command of the level
-     * {@link FeatureLevel#CODED_TEXTS} needs to implement this.
+     * Returns the command to store instead while a member cannot read this command. For example, it
+     * has English texts instead of codes. By default there is no substitute, so the command is
+     * refused.
      */
-    default Command<O> inEnglish() {
+    default Command<O> forOlderRelease() {
         return this;
     }
 }

@@ -43,8 +43,12 @@ public record FeatureLevel(int number, Phrase features) {
     public static final FeatureLevel SILENCE_REPORTS =
             new FeatureLevel(6, new Phrase("reports about silent clients"));
 
+    /** An override records that it came through Nacos' API. At lower levels, it does not. */
+    public static final FeatureLevel SHORT_LIVED_OVERRIDES =
+            new FeatureLevel(6, new Phrase("the early expiry of disabled addresses"));
+
     /** The level of this release. */
-    public static final FeatureLevel CURRENT = SILENCE_REPORTS;
+    public static final FeatureLevel CURRENT = SHORT_LIVED_OVERRIDES;
 
     /** Returns {@link #CODED_TEXTS} if the text is a code, and otherwise this level. */
     public FeatureLevel storing(String text) {

@@ -60,7 +60,7 @@ public sealed interface EncryptionCommand extends Command<Outcome> {
             implements EncryptionCommand {
 
         @Override
-        public Advance inEnglish() {
+        public Advance forOlderRelease() {
             return new Advance(round, phase, Phrase.decode(trouble).english());
         }
     }

@@ -14,15 +14,16 @@ import java.util.function.Consumer;
  * is deregistered, so a disabled instance stays disabled when it registers again.
  *
  * @param metadata the entries that replace the client's metadata entries with the same keys
+ * @param shortLived whether the instance was disabled through Nacos' API. Rollout scripts do that
+ *     before they stop a pod, so the override must expire before another pod gets the address.
  */
 public record InstanceOverride(
-        Optional<Boolean> enabled, Optional<Double> weight, NavigableMap<String, String> metadata) {
+        Optional<Boolean> enabled,
+        Optional<Double> weight,
+        NavigableMap<String, String> metadata,
+        boolean shortLived) {
     public static final InstanceOverride NONE =
             new InstanceOverride(Optional.empty(), Optional.empty(), new TreeMap<>());
-
-    /** An override that disables an instance and changes nothing else. */
-    static final InstanceOverride DISABLED =
-            new InstanceOverride(Optional.of(false), Optional.empty(), new TreeMap<>());
 
     /**
      * How long an override is kept after its instance has been removed.
@@ -33,11 +34,28 @@ public record InstanceOverride(
      * @param idleMax the maximum number of overrides per service that get the long retention time.
      *     If there are more, the overrides of the instances that were removed first get the short
      *     time.
+     * @param shortLivedMillis replaces {@code idleMillis} for short-lived overrides
      */
-    public record Retention(long idleMillis, long graceMillis, int idleMax) {}
+    public record Retention(long idleMillis, long graceMillis, int idleMax, long shortLivedMillis) {
+        long millisFor(InstanceOverride override, boolean isSurplus) {
+            if (!override.disables()) {
+                return graceMillis;
+            }
+            long millis = override.shortLived() ? shortLivedMillis : idleMillis;
+            return isSurplus ? Math.min(millis, graceMillis) : millis;
+        }
+    }
 
     public InstanceOverride {
         metadata = Collections.unmodifiableNavigableMap(new TreeMap<>(metadata));
+        shortLived = shortLived && !enabled.orElse(true);
+    }
+
+    public InstanceOverride(
+            Optional<Boolean> enabled,
+            Optional<Double> weight,
+            NavigableMap<String, String> metadata) {
+        this(enabled, weight, metadata, false);
     }
 
     public Instance applyTo(Instance registered) {
@@ -57,7 +75,7 @@ public record InstanceOverride(
     }
 
     /** Returns whether the override disables the instance. */
-    boolean disables() {
+    public boolean disables() {
         return !enabled.orElse(true);
     }
 
@@ -67,7 +85,11 @@ public record InstanceOverride(
     }
 
     public InstanceOverride withMetadata(NavigableMap<String, String> metadata) {
-        return new InstanceOverride(enabled, weight, metadata);
+        return new InstanceOverride(enabled, weight, metadata, shortLived);
+    }
+
+    InstanceOverride withoutWeightAndMetadata() {
+        return new InstanceOverride(enabled, Optional.empty(), new TreeMap<>(), shortLived);
     }
 
     InstanceOverride changeMetadata(Consumer<Map<String, String>> change) {

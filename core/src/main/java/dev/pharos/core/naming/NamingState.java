@@ -270,9 +270,10 @@ public final class NamingState {
                 .map(registration -> registration.contact.heartbeats());
     }
 
-    public boolean isDisabledByOverride(ServiceName name, Instance.Address address) {
+    /** Returns what operators have set for an address, or {@link InstanceOverride#NONE}. */
+    public InstanceOverride findOverride(ServiceName name, Instance.Address address) {
         ServiceState service = services.get(name);
-        return service != null && service.findOverride(address).disables();
+        return service == null ? InstanceOverride.NONE : service.findOverride(address);
     }
 
     /** Returns the current view of a service, or empty if the service does not exist. */
@@ -302,6 +303,9 @@ public final class NamingState {
             InstanceOverride.Retention retention, long nowMillis) {
         List<PersistentCommand.RemoveOverrides> all = new ArrayList<>();
         for (ServiceState service : services.values()) {
+            if (service.overrides.isEmpty() && service.idleSinceMillis.isEmpty()) {
+                continue;
+            }
             NavigableMap<Instance.Address, InstanceOverride> together = new TreeMap<>();
             long bytes = 0;
             for (var unused : service.unusedOverrides(retention, nowMillis).entrySet()) {

@@ -7,9 +7,11 @@ import static dev.pharos.core.naming.Instance.Address.listed;
 
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Declaration;
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.memory.MemorySize;
+import dev.pharos.core.model.Invariant;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
@@ -77,7 +79,13 @@ public sealed interface PersistentCommand extends Command<Outcome> {
                             || this instanceof Unpersist
                             || this instanceof MarkHealth;
             Right right = new Right.Write(Resource.of(service()));
-            return new Declaration(FIRST, right, isRoutine ? LOG_FILE : TRAIL, this::line);
+            FeatureLevel level = shortLived() ? FeatureLevel.SHORT_LIVED_OVERRIDES : FIRST;
+            return new Declaration(level, right, isRoutine ? LOG_FILE : TRAIL, this::line);
+        }
+
+        /** Returns whether the command sets or removes a short-lived {@link InstanceOverride}. */
+        default boolean shortLived() {
+            return false;
         }
 
         private Object line() {
@@ -176,6 +184,8 @@ public sealed interface PersistentCommand extends Command<Outcome> {
             ServiceName service, List<Instance.Address> targets, InstanceOverride override)
             implements OfService {
         public OverrideInstances {
+            Invariant.check(
+                    !override.shortLived(), "only AdjustOverride sets short-lived overrides");
             targets = List.copyOf(targets);
         }
     }
@@ -184,19 +194,48 @@ public sealed interface PersistentCommand extends Command<Outcome> {
      * Updates the weight, enabled state or metadata that an operator has set for an instance.
      * Fields that are empty here keep their values. New metadata replaces all metadata that an
      * operator has set before.
+     *
+     * @param shortLived whether the command disables the instance through Nacos' API
      */
     record AdjustOverride(
             ServiceName service,
             Instance.Address target,
             Optional<Boolean> enabled,
             Optional<Double> weight,
-            Optional<NavigableMap<String, String>> metadata)
+            Optional<NavigableMap<String, String>> metadata,
+            boolean shortLived)
             implements OfService {
+        public AdjustOverride {
+            shortLived = shortLived && !enabled.orElse(true);
+        }
+
+        public AdjustOverride(
+                ServiceName service,
+                Instance.Address target,
+                Optional<Boolean> enabled,
+                Optional<Double> weight,
+                Optional<NavigableMap<String, String>> metadata) {
+            this(service, target, enabled, weight, metadata, false);
+        }
+
+        public AdjustOverride withShortLived(boolean isShortLived) {
+            return new AdjustOverride(service, target, enabled, weight, metadata, isShortLived);
+        }
+
+        @Override
+        public AdjustOverride forOlderRelease() {
+            return withShortLived(false);
+        }
+
         InstanceOverride applyTo(InstanceOverride before) {
+            // A rollout script must not shorten the time for which a person has disabled an
+            // address.
+            boolean wasLasting = before.disables() && !before.shortLived();
             return new InstanceOverride(
                     enabled.or(before::enabled),
                     weight.or(before::weight),
-                    metadata.orElse(before.metadata()));
+                    metadata.orElse(before.metadata()),
+                    enabled.isPresent() ? shortLived && !wasLasting : before.shortLived());
         }
     }
 
@@ -236,6 +275,11 @@ public sealed interface PersistentCommand extends Command<Outcome> {
             implements OfService {
         public RemoveOverrides {
             expected = Collections.unmodifiableNavigableMap(new TreeMap<>(expected));
+        }
+
+        @Override
+        public boolean shortLived() {
+            return expected.values().stream().anyMatch(InstanceOverride::shortLived);
         }
     }
 

@@ -112,7 +112,7 @@ final class ServiceState {
         before.forEach(
                 (at, override) -> {
                     if (override.disables()) {
-                        overrides.put(at, InstanceOverride.DISABLED);
+                        overrides.put(at, override.withoutWeightAndMetadata());
                     }
                 });
         removed = isEmpty();
@@ -165,8 +165,7 @@ final class ServiceState {
         long surplus = disabled - retention.idleMax();
         for (Instance.Address address : longestFirst) {
             long idle = nowMillis - idleSinceMillis.getOrDefault(address, nowMillis);
-            boolean waits = findOverride(address).disables() && surplus <= 0;
-            if (idle > (waits ? retention.idleMillis() : retention.graceMillis())) {
+            if (idle > retention.millisFor(findOverride(address), surplus > 0)) {
                 unused.put(address, findOverride(address));
                 surplus -= findOverride(address).disables() ? 1 : 0;
             }
@@ -274,6 +273,7 @@ final class ServiceState {
     }
 
     void setOverride(Instance.Address address, InstanceOverride now) {
+        idleSinceMillis.remove(address); // A new override gets the whole retention time.
         if (now.equals(InstanceOverride.NONE)) {
             overrides.remove(address);
         } else {

@@ -195,7 +195,7 @@ public sealed interface ReviewCommand extends Command<Outcome> {
             implements ReviewCommand {
 
         @Override
-        public EndPublication inEnglish() {
+        public EndPublication forOlderRelease() {
             return new EndPublication(
                     number, failure.map(code -> Phrase.decode(code).english()), by);
         }

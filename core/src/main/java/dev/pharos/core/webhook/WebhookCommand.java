@@ -110,7 +110,7 @@ public sealed interface WebhookCommand extends Command<Outcome> {
             implements WebhookCommand {
 
         @Override
-        public RecordAttempt inEnglish() {
+        public RecordAttempt forOlderRelease() {
             return new RecordAttempt(
                     name, upTo, failure.map(code -> Phrase.decode(code).english()), atMillis);
         }

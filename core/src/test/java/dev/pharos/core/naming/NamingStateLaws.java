@@ -167,7 +167,7 @@ final class NamingStateLaws {
 
     /** Removes overrides that keep instances of removed services disabled. */
     private static void forgetDisabled(NamingState state) {
-        InstanceOverride.Retention none = new InstanceOverride.Retention(0, 0, 0);
+        InstanceOverride.Retention none = new InstanceOverride.Retention(0, 0, 0, 0);
         state.unusedOverrides(none, 0);
         state.unusedOverrides(none, 1).forEach(state::apply);
     }

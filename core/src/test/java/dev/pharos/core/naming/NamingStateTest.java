@@ -253,7 +253,7 @@ final class NamingStateTest {
 
     @Test
     void removesUnusedOverrides() {
-        InstanceOverride.Retention retention = new InstanceOverride.Retention(1000, 100, 10);
+        InstanceOverride.Retention retention = new InstanceOverride.Retention(1000, 100, 10, 0);
         override(ONE, DISABLED);
         override(TWO, DISABLED);
         register(TWO, 0);
@@ -270,7 +270,7 @@ final class NamingStateTest {
 
     @Test
     void splitsTheRemovalOfLargeOverrides() {
-        InstanceOverride.Retention retention = new InstanceOverride.Retention(10, 10, 10);
+        InstanceOverride.Retention retention = new InstanceOverride.Retention(10, 10, 10, 0);
         InstanceOverride large =
                 HEAVY.withMetadata(new TreeMap<>(Map.of("k", "v".repeat(1 << 20))));
         override(ONE, large);
@@ -284,9 +284,9 @@ final class NamingStateTest {
     @Test
     void keepsOverridesThatHaveChanged() {
         override(ONE, DISABLED);
-        state.unusedOverrides(new InstanceOverride.Retention(10, 10, 10), 0);
+        state.unusedOverrides(new InstanceOverride.Retention(10, 10, 10, 0), 0);
         RemoveOverrides late =
-                state.unusedOverrides(new InstanceOverride.Retention(10, 10, 10), 11).getFirst();
+                state.unusedOverrides(new InstanceOverride.Retention(10, 10, 10, 0), 11).getFirst();
         override(ONE, HEAVY);
         state.apply(late);
         register(ONE, 12);
@@ -295,7 +295,7 @@ final class NamingStateTest {
 
     @Test
     void restartsTheRetentionWhenAnAddressWasUsed() {
-        InstanceOverride.Retention retention = new InstanceOverride.Retention(1000, 100, 10);
+        InstanceOverride.Retention retention = new InstanceOverride.Retention(1000, 100, 10, 0);
         override(ONE, DISABLED);
         state.unusedOverrides(retention, 0);
         register(ONE, 900);
@@ -306,7 +306,7 @@ final class NamingStateTest {
 
     @Test
     void limitsUnusedOverridesOfAService() {
-        InstanceOverride.Retention retention = new InstanceOverride.Retention(10_000, 100, 2);
+        InstanceOverride.Retention retention = new InstanceOverride.Retention(10_000, 100, 2, 0);
         Instance three = Instance.at(ORDERS, "10.0.0.3", 80);
         override(ONE, DISABLED);
         state.unusedOverrides(retention, 0);

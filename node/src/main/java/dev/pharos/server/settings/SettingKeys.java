@@ -633,10 +633,21 @@ public final class SettingKeys {
                             + " other nodes. After this timeout, it starts to serve clients"
                             + " anyway.",
                     "pharos.registry.fill-max");
+    public static final SettingKey<Duration> METADATA_EXPIRY =
+            SERVICES.equal(
+                    SettingKey.duration(
+                            "nacos.naming.clean.expired-metadata.expired-time",
+                            "60000ms",
+                            "0s..36500d"),
+                    "How long the node remembers that an instance was disabled through Nacos' API."
+                            + " The time starts when the instance is deregistered. If you set"
+                            + " pharos.registry.override-retention, that setting applies instead.");
     public static final SettingKey<Duration> OVERRIDE_RETENTION =
             SERVICES.equal(
                     SettingKey.duration("pharos.registry.override-retention", "30d", "1h..36500d"),
-                    "How long the node remembers that an operator has disabled an instance. The"
+                    "How long the node remembers that an operator has disabled an instance with"
+                            + " the console or the command line. If you set this value, it also"
+                            + " applies to instances that were disabled through Nacos' API. The"
                             + " time starts when the instance is deregistered. If the instance"
                             + " registers again within this time, it is still disabled. This"
                             + " setting does not apply to a weight or metadata that an operator has"

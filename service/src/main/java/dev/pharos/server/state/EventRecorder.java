@@ -46,6 +46,7 @@ final class EventRecorder {
     private final NamingState state;
     private final PendingRequests requests;
     private final LastChecks checks;
+    private final HiddenRegistrations hidden;
 
     /** The recorded events. Their times are on the monotonic clock. */
     private final EventLog log = new EventLog(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
@@ -69,6 +70,11 @@ final class EventRecorder {
         this.state = state;
         this.requests = requests;
         this.checks = checks;
+        this.hidden = new HiddenRegistrations(state);
+    }
+
+    HiddenRegistrations hidden() {
+        return hidden;
     }
 
     List<InstanceEvent> events(ServiceName service) {
@@ -146,7 +152,14 @@ final class EventRecorder {
         }
         if (!instance.enabled()) {
             boolean isOverridden =
-                    state.isDisabledByOverride(change.now().name(), instance.address());
+                    state.findOverride(change.now().name(), instance.address()).disables();
+            if (isOverridden) {
+                hidden.add(
+                        change.source(),
+                        change.now().name(),
+                        instance.address(),
+                        runtime.steadyMillis());
+            }
             add(change, Kind.DISABLED, instance, isOverridden ? Plain.EARLIER_OVERRIDE : reason);
         }
     }

@@ -50,7 +50,7 @@ public record LevelGate(MemberLevels members, StateMachines state) {
 
     /**
      * Wraps a command log so that it refuses a command if any member cannot read that command. A
-     * command with coded texts is not refused, but stored in English.
+     * command that has a substitute for older releases is replaced instead.
      */
     public CommandLog guard(CommandLog log) {
         return new CommandLog() {
@@ -60,12 +60,12 @@ public record LevelGate(MemberLevels members, StateMachines state) {
                 if (level.number() <= state.level().get()) {
                     return log.append(command);
                 }
-                Command<O> english = command.inEnglish();
-                if (english.declaration().level().number() < level.number()) {
+                Command<O> older = command.forOlderRelease();
+                if (older.declaration().level().number() < level.number()) {
                     return confirm(level)
                             .handle((_, refused) -> refused == null)
                             .thenCompose(
-                                    isAllowed -> isAllowed ? log.append(command) : append(english));
+                                    isAllowed -> isAllowed ? log.append(command) : append(older));
                 }
                 return confirm(level).thenCompose(_ -> log.append(command));
             }

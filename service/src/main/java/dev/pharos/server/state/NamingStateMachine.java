@@ -213,6 +213,7 @@ public final class NamingStateMachine implements InstanceRecords {
     public CompletionStage<Outcome> committed(PersistentCommand command) {
         return queue.deliver(
                 () -> {
+                    recorder.hidden().committed(command);
                     if (isPast(command)) {
                         return state.apply(command);
                     }
@@ -343,6 +344,11 @@ public final class NamingStateMachine implements InstanceRecords {
     public CompletionStage<List<PersistentCommand.RemoveOverrides>> unusedOverrides(
             InstanceOverride.Retention retention) {
         return queue.post(() -> state.unusedOverrides(retention, runtime.steadyMillis()));
+    }
+
+    /** Returns the instances that are disabled because of an earlier instance at their address. */
+    public CompletionStage<List<HiddenRegistrations.Hidden>> hiddenRegistrations() {
+        return queue.post(() -> recorder.hidden().current(runtime.steadyMillis()));
     }
 
     /** Returns how many distinct instance addresses are kept alive by HTTP heartbeats. */

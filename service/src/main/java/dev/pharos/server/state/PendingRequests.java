@@ -50,8 +50,11 @@ public final class PendingRequests {
      */
     public CompletionStage<Void> during(
             Caller caller, PersistentCommand command, Supplier<CompletionStage<Void>> appending) {
+        // The log may store either form of the command, so both forms have the same key.
         return during(
-                command, new Request(new EventReason.Requested(caller, ""), List.of()), appending);
+                command.forOlderRelease(),
+                new Request(new EventReason.Requested(caller, ""), List.of()),
+                appending);
     }
 
     /**
@@ -102,7 +105,7 @@ public final class PendingRequests {
     }
 
     Optional<EventReason> find(PersistentCommand command) {
-        return Optional.ofNullable(requests.get(command)).map(Request::reason);
+        return Optional.ofNullable(requests.get(command.forOlderRelease())).map(Request::reason);
     }
 
     Optional<EventReason> find(EphemeralCommand command) {

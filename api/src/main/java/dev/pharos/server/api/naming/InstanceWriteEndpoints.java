@@ -63,6 +63,13 @@ public record InstanceWriteEndpoints(
     private static final Param<Boolean> CHECKED_IN_V1 =
             Param.of(_ -> true).in(NAMING_V1, Param.of(_ -> true, WEIGHT, METADATA));
 
+    private static final Param<Boolean> LASTING =
+            text("lasting")
+                    .about(
+                            "keeps the address disabled for pharos.registry.override-retention after the instance is gone")
+                    .flag()
+                    .or(false);
+
     private static final Param<Optional<String>> PATCH_CLUSTER = text("cluster").optional();
     private static final Param<Boolean> PATCH_ENABLED = text("enabled").flag().required();
     private static final Param<Double> PATCH_WEIGHT =
@@ -95,12 +102,12 @@ public record InstanceWriteEndpoints(
                         .async(Responses.okAfter(this::update)),
                 adjust.at("/v1/ns/instance")
                         .alsoAs("PUT", "/v3/admin/ns/instance/partial")
-                        .takes(ADJUSTMENT)
-                        .async(Responses.okAfter(this::adjust)),
+                        .takes(ADJUSTMENT, LASTING)
+                        .async(Responses.okAfter(request -> adjust(request, request.get(LASTING)))),
                 adjust.at("/v3/console/ops/instance")
                         .takes(ADJUSTMENT)
                         .returns(Form.ONE, Results.Ok.class)
-                        .async(Responses.okAfter(this::adjust)),
+                        .async(Responses.okAfter(request -> adjust(request, true))),
                 patch(USER, "Changes an instance. The service name must be groupName@@serviceName")
                         .at("/v2/ns/instance")
                         .takes(
@@ -143,8 +150,9 @@ public record InstanceWriteEndpoints(
                 : instances.override(request.caller(), service, instance(request), true);
     }
 
-    private CompletionStage<?> adjust(Request request) {
-        return instances.adjust(request.caller(), request.get(ADJUSTMENT));
+    private CompletionStage<?> adjust(Request request, boolean isLasting) {
+        return instances.adjust(
+                request.caller(), request.get(ADJUSTMENT).withShortLived(!isLasting));
     }
 
     private CompletionStage<HttpResponse> patchV2(Request request) {
@@ -158,7 +166,7 @@ public record InstanceWriteEndpoints(
                         Optional.of(request.get(PATCH_WEIGHT)),
                         Optional.of(request.get(PATCH_METADATA)));
         return instances
-                .adjust(request.caller(), change)
+                .adjust(request.caller(), change.withShortLived(true))
                 .thenApply(_ -> HttpResponse.text(200, "ok"));
     }
 

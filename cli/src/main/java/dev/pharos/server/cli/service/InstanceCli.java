@@ -109,6 +109,7 @@ abstract sealed class InstanceCli implements Callable<Integer> {
     static void setEnabled(NodeClient node, Map<String, String> place, boolean isEnabled)
             throws IOException {
         place.put("enabled", String.valueOf(isEnabled));
+        place.put("lasting", "true");
         var _ = node.object(node.put(INSTANCE + "/partial", place));
     }
 

@@ -33,6 +33,11 @@ final class PersistentCommandCodec {
             Format.of(ByteWriter::texts, ByteReader::texts);
     static final Format<NavigableMap<Instance.Address, InstanceOverride>> OVERRIDES =
             Format.map(NamingFields.ADDRESS, PersistentCommandCodec::override);
+
+    /** Also stores which overrides are short-lived. Release 0.5.0 cannot read this format. */
+    static final Format<NavigableMap<Instance.Address, InstanceOverride>> MARKED_OVERRIDES =
+            Format.map(NamingFields.ADDRESS, PersistentCommandCodec::markedOverride);
+
     static final Format<NamingSetting> SETTING =
             Format.of((out, one) -> out.text(one.wireName()), PersistentCommandCodec::setting);
     static final Variants<PersistentCommand> COMMANDS = commands();
@@ -48,11 +53,21 @@ final class PersistentCommandCodec {
         all.add(37, RemoveService.class, io -> new RemoveService(service(io)));
         all.add(38, UpdateCluster.class, PersistentCommandCodec::updateCluster);
         all.add(39, OverrideInstances.class, PersistentCommandCodec::overrideInstances);
+        all.addIf(
+                119,
+                AdjustOverride.class,
+                AdjustOverride::shortLived,
+                io -> adjustOverride(io).withShortLived(true));
         all.add(40, AdjustOverride.class, PersistentCommandCodec::adjustOverride);
         all.add(41, MergeMetadata.class, PersistentCommandCodec::mergeMetadata);
         all.add(42, DropMetadata.class, PersistentCommandCodec::dropMetadata);
         all.add(43, MarkHealth.class, PersistentCommandCodec::markHealth);
-        all.add(44, RemoveOverrides.class, PersistentCommandCodec::removeOverrides);
+        all.addIf(
+                120,
+                RemoveOverrides.class,
+                RemoveOverrides::shortLived,
+                io -> removeOverrides(io, MARKED_OVERRIDES));
+        all.add(44, RemoveOverrides.class, io -> removeOverrides(io, OVERRIDES));
         all.add(45, ChangeSetting.class, PersistentCommandCodec::changeSetting);
         return all;
     }
@@ -123,8 +138,10 @@ final class PersistentCommandCodec {
                 io.flag(MarkHealth::healthy));
     }
 
-    private static RemoveOverrides removeOverrides(Fields<RemoveOverrides> io) {
-        return new RemoveOverrides(service(io), io.field(RemoveOverrides::expected, OVERRIDES));
+    private static RemoveOverrides removeOverrides(
+            Fields<RemoveOverrides> io,
+            Format<NavigableMap<Instance.Address, InstanceOverride>> overrides) {
+        return new RemoveOverrides(service(io), io.field(RemoveOverrides::expected, overrides));
     }
 
     private static ChangeSetting changeSetting(Fields<ChangeSetting> io) {
@@ -144,6 +161,15 @@ final class PersistentCommandCodec {
                 io.optional(InstanceOverride::enabled, Format.FLAG),
                 io.optional(InstanceOverride::weight, Format.FLOAT64),
                 io.field(InstanceOverride::metadata, TEXTS));
+    }
+
+    private static InstanceOverride markedOverride(Fields<InstanceOverride> io) {
+        InstanceOverride plain = override(io);
+        return new InstanceOverride(
+                plain.enabled(),
+                plain.weight(),
+                plain.metadata(),
+                io.flag(InstanceOverride::shortLived));
     }
 
     static ServiceDefinition definition(Fields<ServiceDefinition> io) {

@@ -13,6 +13,7 @@ import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.config.PublicationReceipt;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Invariant;
+import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.core.naming.NamingSetting;
 import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.core.naming.NamingState;
@@ -47,6 +48,8 @@ public final class StateSnapshotCodec {
     // AccessCodec uses the kinds 9 to 12.
     private static final int LEVEL = 13;
     private static final int RECEIPT = 14;
+    // A service with a short-lived override. Other services keep the kind that 0.5.0 reads.
+    private static final int MARKED_SERVICE = 31;
 
     private static final Format<ConfigView> VIEWS =
             Format.of(StateSnapshotCodec::view, StateSnapshotCodec::view);
@@ -57,7 +60,10 @@ public final class StateSnapshotCodec {
     private StateSnapshotCodec() {}
 
     static boolean knows(int kind) {
-        return (kind >= COUNTERS && kind <= SETTING) || kind == LEVEL || kind == RECEIPT;
+        return (kind >= COUNTERS && kind <= SETTING)
+                || kind == LEVEL
+                || kind == RECEIPT
+                || kind == MARKED_SERVICE;
     }
 
     /**
@@ -90,7 +96,12 @@ public final class StateSnapshotCodec {
             parts.add(RECEIPT, StateSnapshotCodec::receipt, configs.receipt());
         }
         NamingState.Snapshot naming = snapshot.services();
-        parts.addAll(SERVICE, StateSnapshotCodec::service, naming.services());
+        for (DurableService service : naming.services()) {
+            boolean isMarked =
+                    service.overrides().values().stream().anyMatch(InstanceOverride::shortLived);
+            int kind = isMarked ? MARKED_SERVICE : SERVICE;
+            parts.add(kind, io -> service(io, kind), service);
+        }
         parts.addAll(
                 SETTING,
                 Format.entry(PersistentCommandCodec.SETTING, Format.TEXT),
@@ -160,7 +171,7 @@ public final class StateSnapshotCodec {
                         capacities.put(
                                 in.read(ConfigCommandCodec.SCOPE),
                                 in.read(StateSnapshotCodec::capacity));
-                case SERVICE -> services.add(in.read(StateSnapshotCodec::service));
+                case SERVICE, MARKED_SERVICE -> services.add(in.read(io -> service(io, kind)));
                 case SETTING -> settings.put(in.read(PersistentCommandCodec.SETTING), in.text());
                 case RECEIPT -> receipt = in.read(StateSnapshotCodec::receipt);
                 case LEVEL -> level = in.int32();
@@ -288,12 +299,16 @@ public final class StateSnapshotCodec {
                 io.int32(Capacity::aggregateMax));
     }
 
-    private static DurableService service(Fields<DurableService> io) {
+    private static DurableService service(Fields<DurableService> io, int kind) {
         return new DurableService(
                 io.field(DurableService::name, NamingFields.SERVICE),
                 io.flag(DurableService::created),
                 io.optional(DurableService::definition, PersistentCommandCodec::definition),
                 io.list(DurableService::persistent, NamingFields.INSTANCE),
-                io.field(DurableService::overrides, PersistentCommandCodec.OVERRIDES));
+                io.field(
+                        DurableService::overrides,
+                        kind == MARKED_SERVICE
+                                ? PersistentCommandCodec.MARKED_OVERRIDES
+                                : PersistentCommandCodec.OVERRIDES));
     }
 }

@@ -374,14 +374,15 @@ final class RandomCommands {
             case 5 -> new PersistentCommand.UpdateCluster(name(), cluster());
             case 6 ->
                     new PersistentCommand.OverrideInstances(
-                            name(), list(this::address), override());
+                            name(), list(this::address), override(false));
             case 7 ->
                     new PersistentCommand.AdjustOverride(
                             name(),
                             address(),
                             maybe(random::nextBoolean),
                             maybe(random::nextDouble),
-                            maybe(this::texts));
+                            maybe(this::texts),
+                            random.nextBoolean());
             case 8 -> new PersistentCommand.MergeMetadata(name(), list(this::address), texts());
             case 9 ->
                     new PersistentCommand.DropMetadata(
@@ -390,7 +391,8 @@ final class RandomCommands {
             case 11 -> new PersistentCommand.ChangeSetting(any(NamingSetting.values()), text());
             default -> {
                 NavigableMap<Instance.Address, InstanceOverride> seen = new TreeMap<>();
-                list(this::address).forEach(address -> seen.put(address, override()));
+                list(this::address)
+                        .forEach(address -> seen.put(address, override(random.nextBoolean())));
                 yield new PersistentCommand.RemoveOverrides(name(), seen);
             }
         };
@@ -458,8 +460,9 @@ final class RandomCommands {
         return new Instance.Address(text(), random.nextInt(), text());
     }
 
-    private InstanceOverride override() {
-        return new InstanceOverride(maybe(random::nextBoolean), maybe(random::nextDouble), texts());
+    private InstanceOverride override(boolean shortLived) {
+        return new InstanceOverride(
+                maybe(random::nextBoolean), maybe(random::nextDouble), texts(), shortLived);
     }
 
     private ServiceDefinition definition() {

@@ -21,6 +21,7 @@ import dev.pharos.server.healthcheck.HealthCheckScheduler;
 import dev.pharos.server.healthcheck.SocketProber;
 import dev.pharos.server.metrics.PrometheusPage;
 import dev.pharos.server.service.lock.LockService;
+import dev.pharos.server.service.retention.OverrideJob;
 import dev.pharos.server.service.retention.RetentionJob;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
@@ -198,10 +199,17 @@ public final class NodeAssembly implements AutoCloseable {
         naming.observe(counted, connections);
         naming.setLastChecks(checks);
         checks.start(() -> naming.settings().healthChecks());
+        new OverrideJob(
+                        runtime,
+                        naming,
+                        node.log.commands(),
+                        node.componentSettings.overrideRetention(),
+                        node.findings,
+                        leads)
+                .start();
         new RetentionJob(
                         runtime,
                         services.configs(),
-                        services.catalog(),
                         services.namespaces(),
                         node.componentSettings.retention(),
                         leads)

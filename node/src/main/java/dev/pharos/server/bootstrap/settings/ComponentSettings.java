@@ -174,11 +174,20 @@ public record ComponentSettings(Settings settings) {
     public RetentionJob.Retention retention() {
         return new RetentionJob.Retention(
                 settings.of(SettingKeys.HISTORY_RETENTION),
-                settings.of(SettingKeys.HISTORY_VERSIONS),
-                new InstanceOverride.Retention(
-                        settings.of(SettingKeys.OVERRIDE_RETENTION).toMillis(),
-                        OVERRIDE_GRACE.toMillis(),
-                        settings.of(SettingKeys.UNUSED_OVERRIDES_MAX)));
+                settings.of(SettingKeys.HISTORY_VERSIONS));
+    }
+
+    public InstanceOverride.Retention overrideRetention() {
+        Duration shortLived =
+                settings.of(
+                        settings.isGiven(SettingKeys.OVERRIDE_RETENTION)
+                                ? SettingKeys.OVERRIDE_RETENTION
+                                : SettingKeys.METADATA_EXPIRY);
+        return new InstanceOverride.Retention(
+                settings.of(SettingKeys.OVERRIDE_RETENTION).toMillis(),
+                OVERRIDE_GRACE.toMillis(),
+                settings.of(SettingKeys.UNUSED_OVERRIDES_MAX),
+                shortLived.toMillis());
     }
 
     /** Returns the settings of a Raft log whose only initial member is this node. */

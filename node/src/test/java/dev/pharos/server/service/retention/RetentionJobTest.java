@@ -11,6 +11,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.NamingValidator;
+import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.server.bootstrap.services.InMemoryCommandLog;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.diagnosis.FindingRegistry;
@@ -29,7 +30,6 @@ import dev.pharos.server.service.config.namespace.NamespaceService;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.NamingWriter;
-import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.Caller;
@@ -89,6 +89,7 @@ final class RetentionJobTest {
                                     MemberLevels.ALONE,
                                     new StateMachines(naming, stateMachine, List.of()))),
                     dispatcher);
+    private final FindingRegistry findings = new FindingRegistry();
     private boolean leads = true;
     private final NamingValidator validator = new NamingValidator(1000);
     private final NamingWriter writer =
@@ -99,8 +100,6 @@ final class RetentionJobTest {
                     COMPONENT_SETTINGS.namingMemory(),
                     new MemoryMonitor(new FindingRegistry(), () -> StateMemoryLimits.NONE),
                     new AccessControl(() -> AccessView.EMPTY));
-    private final ServiceCatalogService catalog =
-            new ServiceCatalogService(validator, writer, naming);
     private final InstanceService registering =
             new InstanceService(runtime, validator, writer, naming);
 
@@ -148,33 +147,97 @@ final class RetentionJobTest {
 
     @Test
     void keepsOverridesOfAbsentInstancesForTheRetention() {
-        start(Settings.standard().with(SettingKeys.OVERRIDE_RETENTION, Duration.ofDays(2)));
+        startOverrideJob(
+                Settings.standard().with(SettingKeys.OVERRIDE_RETENTION, Duration.ofDays(2)));
         register();
         disable();
-        registering.deregister(CALLER, ORDERS, ONE.ip(), ONE.port(), true);
+        deregister();
         runtime.pass(Duration.ofDays(2).minus(HOUR));
 
         register();
         assertThat(enabled()).isFalse();
-        registering.deregister(CALLER, ORDERS, ONE.ip(), ONE.port(), true);
+        deregister();
         runtime.pass(Duration.ofDays(2).plus(HOUR));
 
         register();
         assertThat(enabled()).isTrue();
     }
 
+    @Test
+    void forgetsAfterAMinuteThatAScriptHasDisabledAnAddress() {
+        startOverrideJob(Settings.standard());
+        register();
+        disable();
+        runtime.pass(HOUR);
+        replaceAfter(Duration.ofSeconds(55));
+        assertThat(enabled()).isFalse();
+        replaceAfter(Duration.ofSeconds(75));
+        assertThat(enabled()).isTrue();
+    }
+
+    @Test
+    void followsTheExpiryOfNacosAlsoForARemovedService() {
+        startOverrideJob(Settings.standard().with(SettingKeys.METADATA_EXPIRY, HOUR));
+        register();
+        disable();
+        replaceAfter(HOUR.minusMinutes(1));
+        assertThat(enabled()).isFalse();
+        deregister();
+        log.append(new PersistentCommand.RemoveService(ORDERS)).toCompletableFuture().join();
+        replaceAfter(HOUR.plusMinutes(1));
+        assertThat(enabled()).isTrue();
+    }
+
+    @Test
+    void keepsWhatAPersonHasDisabledAndNamesTheNewInstance() {
+        startOverrideJob(Settings.standard());
+        register();
+        disable();
+        disableInConsole();
+        disable();
+        runtime.pass(HOUR);
+        assertThat(findings.now()).isEmpty();
+
+        replaceAfter(HOUR);
+        runtime.pass(Duration.ofSeconds(10));
+        assertThat(enabled()).isFalse();
+        var finding = findings.now().getFirst();
+        assertThat(finding.remedy()).contains("pharos service enable orders 10.0.0.1:80");
+        var anonymous = finding.shownTo(_ -> false);
+        assertThat(anonymous.cause() + anonymous.remedy()).doesNotContain("orders", ONE.ip());
+
+        disableInConsole();
+        runtime.pass(Duration.ofSeconds(10));
+        assertThat(findings.now()).isEmpty();
+    }
+
+    @Test
+    void namesAnInstanceThatARolloutHasLeftDisabled() {
+        startOverrideJob(Settings.standard());
+        register();
+        disable();
+        replaceAfter(Duration.ofSeconds(1));
+        runtime.pass(Duration.ofMinutes(4));
+        assertThat(findings.now()).isEmpty();
+        runtime.pass(Duration.ofMinutes(2));
+        assertThat(findings.now()).hasSize(1);
+        deregister();
+        runtime.pass(Duration.ofSeconds(10));
+        assertThat(findings.now()).isEmpty();
+    }
+
     /** Another instance may have the address by then. */
     @Test
     void keepsOverridesThatDisableNothingForMinutesOnly() {
-        start(Settings.standard());
+        startOverrideJob(Settings.standard());
         register();
         registering.update(CALLER, ORDERS, ONE.withWeight(3), true).toCompletableFuture().join();
-        registering.deregister(CALLER, ORDERS, ONE.ip(), ONE.port(), true);
+        deregister();
         runtime.pass(Duration.ofMinutes(10));
         register();
         assertThat(registered().weight()).isEqualTo(3);
 
-        registering.deregister(CALLER, ORDERS, ONE.ip(), ONE.port(), true);
+        deregister();
         runtime.pass(HOUR);
         register();
         assertThat(registered().weight()).isEqualTo(ONE.weight());
@@ -213,6 +276,32 @@ final class RetentionJobTest {
                 .join();
     }
 
+    private void disableInConsole() {
+        var command =
+                new PersistentCommand.AdjustOverride(
+                        ORDERS,
+                        ONE.address(),
+                        Optional.of(false),
+                        Optional.empty(),
+                        Optional.empty());
+        registering.adjust(CALLER, command).toCompletableFuture().join();
+    }
+
+    private void deregister() {
+        registering.deregister(CALLER, ORDERS, ONE.ip(), ONE.port(), true);
+    }
+
+    private void replaceAfter(Duration absence) {
+        deregister();
+        runtime.pass(absence);
+        register();
+    }
+
+    private void startOverrideJob(Settings settings) {
+        var retention = new ComponentSettings(settings).overrideRetention();
+        new OverrideJob(runtime, naming, log, retention, findings, () -> leads).start();
+    }
+
     private boolean enabled() {
         return registered().enabled();
     }
@@ -225,7 +314,6 @@ final class RetentionJobTest {
         new RetentionJob(
                         runtime,
                         configs,
-                        catalog,
                         namespaces(),
                         new ComponentSettings(settings).retention(),
                         () -> leads)

@@ -187,11 +187,12 @@ public final class InstanceService {
         return writer.append(
                 caller,
                 new AdjustOverride(
-                        service,
-                        instance.address(),
-                        setsEnabled ? Optional.of(instance.enabled()) : Optional.empty(),
-                        Optional.of(instance.weight()),
-                        Optional.of(new TreeMap<>(instance.metadata()))));
+                                service,
+                                instance.address(),
+                                setsEnabled ? Optional.of(instance.enabled()) : Optional.empty(),
+                                Optional.of(instance.weight()),
+                                Optional.of(new TreeMap<>(instance.metadata())))
+                        .withShortLived(true));
     }
 
     /**

@@ -67,7 +67,7 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
         return switch (command) {
             case Persist(ServiceName service, Instance instance) ->
                     ofInstance(service, instance, bytes);
-            case AdjustOverride(var service, var target, _, _, var metadata) ->
+            case AdjustOverride(var service, var target, _, _, var metadata, _) ->
                     ofOverride(bytes, service, List.of(target), metadata.orElseGet(TreeMap::new));
             case OverrideInstances all ->
                     ofOverride(bytes, all.service(), all.targets(), all.override().metadata());

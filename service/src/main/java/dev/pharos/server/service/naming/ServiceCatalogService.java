@@ -188,17 +188,6 @@ public record ServiceCatalogService(
                         service, List.of(target), InstanceOverride.NONE));
     }
 
-    /**
-     * Removes old overrides. An override is the weight, enabled state and metadata that an operator
-     * has set for an address. It is removed if the address has had no instance for a long time.
-     */
-    public CompletionStage<Void> removeUnusedOverrides(InstanceOverride.Retention retention) {
-        // Failed removals are ignored here. The next call of this method tries them again.
-        return stateMachine
-                .unusedOverrides(retention)
-                .thenAccept(all -> all.forEach(writer::append));
-    }
-
     /** Throws a {@code Denied} fault unless the caller may read the service. */
     public void requireRead(Caller caller, ServiceName service) {
         writer.access().requireRead(caller, service);

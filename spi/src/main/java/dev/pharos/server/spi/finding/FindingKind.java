@@ -1061,6 +1061,15 @@ public enum FindingKind {
                     + "The console and the log file list them",
             "add the network of these instances to {place} on all nodes, or set the health"
                     + " checker of their service cluster to NONE"),
+    INSTANCE_HIDDEN(
+            WARNING,
+            CLUSTER,
+            "clients do not get the instance {address} of {service}, because its address was"
+                    + " disabled before the instance registered.\n"
+                    + "Number of such instances: {count}",
+            "run `pharos service enable {arguments}`.\n"
+                    + "If the instance must stay disabled, confirm that with `pharos service"
+                    + " disable {arguments}`"),
     WEBHOOK_FAILING(
             BROKEN,
             CLUSTER,

@@ -170,7 +170,12 @@ record ServiceExchange(
             throws RefusedException {
         var command =
                 new AdjustOverride(
-                        service.name, address, edit.enabled(), edit.weight(), Optional.empty());
+                                service.name,
+                                address,
+                                edit.enabled(),
+                                edit.weight(),
+                                Optional.empty())
+                        .withShortLived(true);
         ThisSide.await(() -> here.instances().adjust(ThisSide.caller(link, ""), command));
     }
 
