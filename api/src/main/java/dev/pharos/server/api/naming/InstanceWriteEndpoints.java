@@ -66,7 +66,8 @@ public record InstanceWriteEndpoints(
     private static final Param<Boolean> LASTING =
             text("lasting")
                     .about(
-                            "keeps the address disabled for pharos.registry.override-retention after the instance is gone")
+                            "keeps the address disabled for pharos.registry.override-retention"
+                                    + " after the instance is gone")
                     .flag()
                     .or(false);
 
