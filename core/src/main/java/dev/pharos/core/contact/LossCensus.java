@@ -11,14 +11,14 @@ import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
- * Counts the providers that were lost together, on all nodes. A provider counts once, even if it
- * has several services or connections.
+ * Counts the providers that were lost together, on all nodes. A provider is a host and a port. It
+ * counts once, even if it has several services or connections.
  *
  * <p>Each expiry check calls {@link #startRound}, then {@link #add} for each lost registration, and
  * then {@link #count}.
  */
 public final class LossCensus {
-    /** The number of providers from which a loss counts as shared. */
+    /** A loss is shared if it affects at least this many providers. */
     private static final int SEVERAL = 3;
 
     /** Closes belong together if they are at most this far apart. */
@@ -173,7 +173,7 @@ public final class LossCensus {
 
     /**
      * Notes which clients have returned, and forgets the clients that no longer count. A client
-     * that fails over promptly is forgotten at once, because its way to the nodes evidently works.
+     * that fails over promptly is forgotten at once, because it can evidently reach the cluster.
      */
     private void recordReturns(BiPredicate<ServiceName, Endpoint> isListed, long nowMillis) {
         Map<Onset, Long> lastReturns = new LinkedHashMap<>();

@@ -47,7 +47,7 @@ public record RetentionRule(long maxMillis) {
             case RECONNECTING -> loss.sinceMillis() + RECONNECT_MILLIS;
             case MOVING -> loss.sinceMillis() + MOVE_MILLIS;
             case CONNECTION_TIMED_OUT, NODE_UNREACHABLE -> loss.sinceMillis();
-            // These causes turn into the two causes above when their timeout is over.
+            // After their timeout, these causes become CONNECTION_TIMED_OUT and NODE_UNREACHABLE.
             case CONNECTION_SILENT, NODE_AWAY -> Long.MAX_VALUE;
         };
     }

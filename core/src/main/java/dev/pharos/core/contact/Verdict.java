@@ -23,6 +23,12 @@ public enum Verdict {
     /** The instance leaves, because it has been unconfirmed for the longest allowed time. */
     TIME_OVER,
 
+    /**
+     * A new connection has replaced the registration, or the instance has been unhealthy for long
+     * enough.
+     */
+    OBSOLETE,
+
     /** The instance leaves, because an operator has asked for that. */
     DISMISSED;
 

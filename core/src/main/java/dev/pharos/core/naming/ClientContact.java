@@ -45,9 +45,6 @@ final class ClientContact {
     /** Not null while this node keeps the instances beyond their usual timeout. */
     SilentClient.@Nullable Kept kept;
 
-    /** Whether an operator has asked to remove the unconfirmed instances. */
-    boolean isDismissed;
-
     private @Nullable SilentClient report;
     private long reportExpiryMillis = NEVER;
 
@@ -76,18 +73,22 @@ final class ClientContact {
         lastHeardMillis = Math.max(lastHeardMillis, atMillis);
         isOneOff = false;
         kept = null;
-        isDismissed = false;
+
         report = null;
         handOverUntilMillis = NEVER;
     }
 
     /**
      * Starts to wait for heartbeats, after a pause or as the client's new owner. The timeout starts
-     * again, unless the former owner has reported since when the client is silent.
+     * again, unless the instances are already unconfirmed, or the former owner has reported since
+     * when the client is silent.
      */
     void startListening(long nowMillis) {
         listeningSinceMillis = nowMillis;
         lastGapMillis = 0;
+        if (kept != null) {
+            return;
+        }
         lastHeardMillis = Math.max(lastHeardMillis, nowMillis);
         if (report != null && nowMillis - reportExpiryMillis < HANDOVER_MILLIS) {
             lastHeardMillis = report.sinceMillis();

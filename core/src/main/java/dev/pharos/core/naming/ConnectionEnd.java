@@ -12,8 +12,9 @@ public enum ConnectionEnd {
     TIMED_OUT,
 
     /**
-     * The client has closed the connection just after an interruption. A client does that when it
-     * replaces a connection that has failed its health check.
+     * The client is probably opening a new connection. Either the client has closed its connection
+     * just after an interruption, or this node has closed the connection of a client that may be
+     * alive.
      */
     REPLACED,
 

@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ephemeral instances of a {@link NamingState}, indexed by client and by service.
  *
- * <p>If a connection ends without an orderly close, or its node fails, its registrations become
- * <i>orphans</i>. An orphan is removed when a new connection registers the same address. Until
- * then, {@link ExpiryCheck} decides how long the orphan stays listed.
+ * <p>If a connection is silent, ends without an orderly close, or its node fails, its registrations
+ * become <i>orphans</i>. An orphan is removed when a new connection registers the same address.
+ * Until then, {@link ExpiryCheck} decides how long the orphan stays listed.
  */
 public final class EphemeralServices {
 
@@ -223,15 +223,12 @@ public final class EphemeralServices {
             setLoss(service, client, adopted, null);
             noteReturn(service, adopted.instances, atMillis);
         } else if (adopted.owned ? contact.loss == null : !contact.hasLoss(cause)) {
-            // A known loss keeps its time. The owner also keeps its more exact cause.
+            // A known loss is not replaced, because its time and the owner's cause are more exact.
             setLoss(service, client, adopted, new Loss(cause, atMillis));
         }
     }
 
-    /**
-     * Returns whether this node has given up a client of an unreachable node, and still has no sign
-     * of the client's connection.
-     */
+    /** Returns whether a registration from an unreachable node must stay hidden. */
     private static boolean staysHidden(
             @Nullable ClientRegistration known, NamingState.RegistrationStatus status) {
         return status.loss()
@@ -611,8 +608,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Removes the instances at these addresses whose connection has ended. Returns whether any
-     * instance was removed.
+     * Removes the instances at these addresses whose connection has ended or is silent. Returns
+     * whether any instance was removed.
      */
     private boolean removeOrphans(ServiceName name, List<Instance.Address> addresses) {
         ServiceState service = services.get(name);

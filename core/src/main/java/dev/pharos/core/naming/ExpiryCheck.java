@@ -15,8 +15,10 @@ import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.UnconfirmedInstance.Reason;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExpiryCheck {
     /**
-     * The maximum number of registrations that one check may change. If more have expired, the
-     * check is repeated, so that other commands can run in between.
+     * The maximum number of registrations that one step changes. Other commands can run between the
+     * steps.
      */
     private static final int CHANGES_MAX = 500;
 
@@ -47,11 +49,15 @@ public final class ExpiryCheck {
     /** The lost registrations that the last check has found. */
     private List<LostRegistration> lost = List.of();
 
-    private int changes;
+    /** The changes that the last check has decided, but has not made yet. */
+    private final Deque<Change> pending = new ArrayDeque<>();
+
     private boolean isUndecided;
     private long noRemovalUntilMillis = Long.MIN_VALUE;
 
     private record Place(ServiceName service, Instance.Address address) {}
+
+    private record Change(LostRegistration lost, Verdict verdict) {}
 
     ExpiryCheck(
             SizedMap<ServiceName, ServiceState> services,
@@ -91,7 +97,7 @@ public final class ExpiryCheck {
 
     /** Returns whether the last check has made all its changes. */
     boolean isComplete() {
-        return changes < CHANGES_MAX;
+        return pending.isEmpty();
     }
 
     /** Returns why the last check has removed an instance, or has marked it as unhealthy. */
@@ -141,43 +147,58 @@ public final class ExpiryCheck {
                         .filter(one -> one.isJudgedHere() && one.contact().kept != null)
                         .filter(one -> service.map(one.service().name::equals).orElse(true))
                         .toList();
-        chosen.forEach(one -> one.contact().isDismissed = true);
+        chosen.forEach(one -> pending.add(new Change(one, Verdict.DISMISSED)));
         return chosen.stream().flatMap(one -> one.unconfirmed(nowMillis)).toList();
     }
 
+    /**
+     * Makes the next pending changes. If no changes are pending, first checks all registrations.
+     */
     void run(long nowMillis) {
-        changes = 0;
-        isUndecided = false;
         releases = new LinkedHashMap<>();
+        if (pending.isEmpty()) {
+            judgeAll(nowMillis);
+        }
+        for (int i = 0; i < CHANGES_MAX && !pending.isEmpty(); i++) {
+            Change change = pending.remove();
+            if (isStillLost(change.lost(), nowMillis)) {
+                release(change.lost(), change.verdict(), nowMillis);
+            }
+        }
+    }
+
+    private void judgeAll(long nowMillis) {
+        isUndecided = false;
         lost = findLost(nowMillis);
         List<LostRegistration> inService = new ArrayList<>();
         for (LostRegistration one : lost) {
-            if (!one.registration().isInService()) {
-                removeIfExpired(one, nowMillis);
-            } else if (isObsolete(one)) {
-                release(one, Verdict.ENOUGH_CONFIRMED, nowMillis);
-            } else {
+            if (one.isJudgedHere() && isObsolete(one, nowMillis)) {
+                pending.add(new Change(one, Verdict.OBSOLETE));
+            } else if (one.registration().isInService()) {
                 inService.add(one);
             }
         }
         census.startRound();
         inService.forEach(one -> one.addTo(census, nowMillis));
         census.count(this::isListed, nowMillis);
-        // Judges all registrations before it removes any, so that they all see the same counts.
         var counts = new ProviderCounts(services.values(), census, inService);
-        List<Runnable> removals = new ArrayList<>();
         for (LostRegistration one : inService) {
             Verdict verdict = one.isJudgedHere() ? judge(one, counts, nowMillis) : Verdict.NOT_DUE;
             isUndecided |= verdict == Verdict.UNDECIDED;
             if (!verdict.keepsListed()) {
-                removals.add(() -> release(one, verdict, nowMillis));
+                pending.add(new Change(one, verdict));
             }
         }
-        removals.forEach(Runnable::run);
     }
 
-    private static boolean isObsolete(LostRegistration one) {
-        return one.isJudgedHere() && one.isTakenOver();
+    private static boolean isStillLost(LostRegistration one, long nowMillis) {
+        return one.isJudgedHere()
+                && one.registration().equals(one.service().ephemeral.get(one.client()))
+                && one.loss().equals(lossOf(one.service(), one.registration(), nowMillis));
+    }
+
+    private boolean isObsolete(LostRegistration one, long nowMillis) {
+        return one.registration().isInService() ? one.isTakenOver() : mayRemove(one, nowMillis);
     }
 
     private List<LostRegistration> findLost(long nowMillis) {
@@ -219,9 +240,7 @@ public final class ExpiryCheck {
 
     private Verdict judge(LostRegistration one, ProviderCounts counts, long nowMillis) {
         ClientContact contact = one.contact();
-        if (contact.isDismissed) {
-            return Verdict.DISMISSED;
-        }
+
         ProviderCounts.OfService service = counts.ofService(one);
         int affected = service.callable() - service.confirmed();
         Evidence evidence =
@@ -272,10 +291,7 @@ public final class ExpiryCheck {
 
     /** Takes the instances out of service, and remembers why. */
     private void release(LostRegistration one, Verdict verdict, long nowMillis) {
-        if (!isComplete()) {
-            return;
-        }
-        changes++;
+
         ClientContact contact = one.contact();
         ClientRegistration registration = one.registration();
         ClientId client = one.client();
@@ -286,7 +302,7 @@ public final class ExpiryCheck {
                 .addresses()
                 .forEach(at -> releases.put(new Place(one.service().name, at), release));
         contact.kept = null;
-        contact.isDismissed = false;
+
         if (!registration.owned) {
             ephemeral.hide(one.service(), client, registration);
         } else if (!registration.sendsHeartbeats) {
@@ -295,14 +311,6 @@ public final class ExpiryCheck {
             ephemeral.withdraw(client, one.service().name, true);
         } else {
             ephemeral.setHealthy(one.service(), client, registration, false);
-        }
-    }
-
-    /** Removes an unhealthy instance whose heartbeats have been missing for long enough. */
-    private void removeIfExpired(LostRegistration one, long nowMillis) {
-        if (one.registration().owned && isComplete() && mayRemove(one, nowMillis)) {
-            changes++;
-            ephemeral.withdraw(one.client(), one.service().name, true);
         }
     }
 

@@ -85,6 +85,10 @@ final class InstanceIndex {
         return candidates.getOrDefault(address, List.of()).size() > 1;
     }
 
+    List<ClientId> clientsAt(Instance.Address address) {
+        return candidates.getOrDefault(address, List.of()).stream().map(Candidate::client).toList();
+    }
+
     /** Updates the visible instance at an address. */
     void refresh(Instance.Address address) {
         Optional<Instance> durable = Optional.empty();

@@ -73,7 +73,8 @@ record LostRegistration(
     boolean isTakenOver() {
         return !registration.sendsHeartbeats
                 && service.isShared(registration)
-                && service.ephemeral.values().stream().anyMatch(this::isReplacedBy);
+                && service.competingFor(registration.instances.getFirst().address())
+                        .anyMatch(this::isReplacedBy);
     }
 
     private boolean isReplacedBy(ClientRegistration other) {

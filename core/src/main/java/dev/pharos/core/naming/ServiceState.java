@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,6 +196,13 @@ final class ServiceState {
         return known != null
                 && registration.instances.stream()
                         .anyMatch(instance -> known.isShared(instance.address()));
+    }
+
+    /** Returns the visible registrations of an address, unless the service has only one client. */
+    Stream<ClientRegistration> competingFor(Instance.Address address) {
+        return Stream.ofNullable(index)
+                .flatMap(known -> known.clientsAt(address).stream())
+                .flatMap(client -> Stream.ofNullable(ephemeral.get(client)));
     }
 
     /**

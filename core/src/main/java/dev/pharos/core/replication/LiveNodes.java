@@ -41,7 +41,7 @@ public record LiveNodes(
         /** The node was removed permanently. The registrations of its clients are dropped. */
         LOST;
 
-        /** Returns whether the instances that the node's clients have registered are visible. */
+        /** Returns whether the node is reachable, or its failover grace period is running. */
         public boolean isShown() {
             return this == PRESENT || this == AWAY;
         }
@@ -76,7 +76,7 @@ public record LiveNodes(
                 : peer.presence();
     }
 
-    /** Returns whether the node is known by another incarnation than the given incarnation. */
+    /** Returns whether this incarnation differs from the node's latest known incarnation. */
     boolean hasEnded(NodeIncarnation incarnation) {
         Peer peer = peers.get(incarnation.node());
         return peer != null && peer.boot() != incarnation.boot();

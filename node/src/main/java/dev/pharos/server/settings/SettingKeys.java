@@ -651,7 +651,8 @@ public final class SettingKeys {
                             + " time starts when the instance is deregistered. If the instance"
                             + " registers again within this time, it is still disabled. This"
                             + " setting does not apply to a weight or metadata that an operator has"
-                            + " set: the node remembers these for 15 minutes.",
+                            + " set: the node remembers these for at most"
+                            + " 15 minutes.",
                     "pharos.registry.amendment-retention");
     public static final SettingKey<Integer> UNUSED_OVERRIDES_MAX =
             SERVICES.equal(

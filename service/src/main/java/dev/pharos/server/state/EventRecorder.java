@@ -243,7 +243,7 @@ final class EventRecorder {
             case TIME_OVER -> Optional.of(Plain.UNCONFIRMED_TOO_LONG);
             case DISMISSED -> Optional.of(Plain.REMOVED_BY_OPERATOR);
             case ENOUGH_CONFIRMED -> Optional.of(Plain.ENOUGH_CONFIRMED);
-            case LOST_ALONE, NOT_DUE, UNDECIDED, KEEP -> Optional.empty();
+            case LOST_ALONE, OBSOLETE, NOT_DUE, UNDECIDED, KEEP -> Optional.empty();
         };
     }
 

@@ -147,13 +147,26 @@ final class ExpirySweeper implements UnconfirmedInstances {
     }
 
     private boolean checkOnce(long nowMillis) {
+        if (state.isSweepComplete()) {
+            markSilentConnections(nowMillis);
+        }
+        replica.apply(new EphemeralCommand.Sweep(nowMillis));
+        if (state.isSweepComplete()) {
+            finishCheck(nowMillis);
+        }
+        return state.isSweepComplete();
+    }
+
+    private void markSilentConnections(long nowMillis) {
         Map<ClientId, Long> silentSince = new TreeMap<>();
         connections
                 .map(SilentConnections::findSilent)
                 .orElse(Map.of())
                 .forEach((client, time) -> silentSince.put(client, nowMillis - time.toMillis()));
         state.ephemeral().updateSilentConnections(silentSince, nowMillis);
-        replica.apply(new EphemeralCommand.Sweep(nowMillis));
+    }
+
+    private void finishCheck(long nowMillis) {
         unconfirmed = state.expiry().unconfirmed(nowMillis);
         recorder.recordUnconfirmed(unconfirmed);
         state.expiry().probes().takeDue(nowMillis).forEach(this::probe);
@@ -162,7 +175,6 @@ final class ExpirySweeper implements UnconfirmedInstances {
             connections.ifPresent(open -> open.closeReplaced(replaced));
         }
         logProlongedGrace(nowMillis);
-        return state.isSweepComplete();
     }
 
     private void probe(Endpoint at) {

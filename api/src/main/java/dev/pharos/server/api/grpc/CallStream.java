@@ -1,5 +1,6 @@
 package dev.pharos.server.api.grpc;
 
+import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.server.spi.BufferBudget;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -126,7 +127,9 @@ final class CallStream {
             sendHeaders();
         } else {
             close(Status.OK);
-            connection.close("the client opened a stream while the server was still starting");
+            connection.close(
+                    "the client opened a stream while the server was still starting",
+                    ConnectionEnd.REPLACED);
         }
     }
 

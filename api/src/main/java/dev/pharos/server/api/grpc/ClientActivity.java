@@ -21,7 +21,7 @@ final class ClientActivity {
     /** How late a message may be before the silence is unusual. */
     private static final long TOLERANCE = Duration.ofSeconds(2).toNanos();
 
-    /** How long after an interruption or a goodbye a close still counts as its consequence. */
+    /** A close within this time is attributed to the preceding interruption or goodbye. */
     private static final long CONSEQUENCE = Duration.ofSeconds(10).toNanos();
 
     private final long idleCheckNanos;

@@ -161,12 +161,10 @@ public final class GrpcConnection implements ClientConnection {
                 : Optional.empty();
     }
 
-    /** Closes the connection for good, with a reason for the log. */
-    public void close(String reason) {
-        close(reason, ConnectionEnd.ORDERLY);
-    }
-
-    /** Closes the connection. The value of {@code end} decides what happens to its instances. */
+    /**
+     * Closes the connection, with a reason for the log. The value of {@code end} decides what
+     * happens to its instances.
+     */
     public void close(String reason, ConnectionEnd end) {
         onLoop(() -> disconnect(reason, end));
     }

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.grpc;
 
+import dev.pharos.core.naming.ConnectionEnd;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -90,7 +91,8 @@ final class OutboundQueue {
         if (arrivals.get() > limits.outbound().pushesMax() + limits.inbound().callsMax()) {
             connection.close(
                     "the queue of pushes to this client is full, because the node's network thread"
-                            + " is overloaded");
+                            + " is overloaded",
+                    ConnectionEnd.REPLACED);
             return false;
         }
         enqueue(new Offered(push));

@@ -6,6 +6,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.api.grpc.GrpcConnection;
 import dev.pharos.server.api.grpc.Payload;
@@ -241,7 +242,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
     @Override
     public void close(String reason) {
-        connection.close(reason);
+        connection.close(reason, ConnectionEnd.MOVED);
     }
 
     /**

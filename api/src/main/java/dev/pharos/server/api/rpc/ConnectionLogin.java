@@ -1,5 +1,6 @@
 package dev.pharos.server.api.rpc;
 
+import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.server.api.grpc.GrpcConnection;
 import dev.pharos.server.spi.Principal;
 import java.util.Map;
@@ -42,7 +43,7 @@ public final class ConnectionLogin implements Principal.Observed.Connection {
 
     void closeIfRevoked() {
         if (bearers.values().stream().anyMatch(Principal::isRevoked)) {
-            connection.close("the client's API token has been revoked");
+            connection.close("the client's API token has been revoked", ConnectionEnd.ORDERLY);
         }
     }
 }

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * <p>There are two reasons for a redirect. First, while this node is not ready or is cut off, it
  * gradually redirects all clients. Second, when a read fails because this node is catching up or
  * has no leader, the node immediately redirects the client that sent the read. As long as the node
- * is ready, it does not redirect clients that have ephemeral instances.
+ * is ready, a failed read does not redirect clients that have ephemeral instances.
  *
  * <p>The usual way to redirect is a {@code ConnectResetRequest}. The client connects to the node
  * that this message names, or to the next node in its own list if the message names no node. This
@@ -52,9 +52,9 @@ import org.slf4j.LoggerFactory;
  * message and the code 301. This node closes their connections after a while, so that they choose
  * another server.
  *
- * <p>A client is not redirected if no other reachable node could answer it. A client that keeps
- * reconnecting to this node is not redirected either, because it evidently knows no other working
- * server.
+ * <p>A client is not redirected if this node knows that no other node could answer it. A client
+ * that keeps reconnecting to this node is not redirected either, because it evidently knows no
+ * other working server.
  *
  * <p>A node that is cut off cannot know whether other nodes work, so it lets the clients try. It
  * stops when nearly all of them come back.
@@ -120,6 +120,11 @@ public final class Redirects implements AutoCloseable {
     /** Redirects are futile if at least this share of the redirected clients comes back. */
     private static final double FUTILE_SHARE = 0.9;
 
+    /**
+     * After this time, a node that is cut off tries again, because other nodes may have recovered.
+     */
+    private static final Duration FUTILE_EXPIRY = Duration.ofMinutes(2);
+
     private final NodeRuntime runtime;
     private final ClusterView view;
     private final Readiness readiness;
@@ -136,10 +141,11 @@ public final class Redirects implements AutoCloseable {
     private int stepClients;
     private int turn;
 
-    /** How many redirected connections have ended since this node began to move its clients. */
+    /** How many redirected connections have ended since {@link #countedSinceNanos}. */
     private int departed;
 
     private int returned;
+    private long countedSinceNanos;
     private final RepeatingTimer timer = new RepeatingTimer();
 
     /** A connected client. */
@@ -147,10 +153,7 @@ public final class Redirects implements AutoCloseable {
         /** Returns a name for the client that stays the same when it reconnects. */
         String origin();
 
-        /**
-         * Returns whether the client may have ephemeral instances, which are removed when its
-         * connection ends.
-         */
+        /** Returns whether the client may have ephemeral instances. */
         boolean hasInstances();
 
         /**
@@ -238,27 +241,31 @@ public final class Redirects implements AutoCloseable {
     }
 
     private void step(Consumer<Boolean> onChange) {
-        boolean isReady = keepsClients();
+        boolean isKeeping = keepsClients();
         // Reads the state of the cluster outside the lock of this object. Event loops need that
         // lock too, and must not wait while the state is read.
-        List<Optional<NodeAddress>> targets = isReady ? List.of() : targets();
-        if (step(isReady, targets)) {
-            onChange.accept(isReady);
+        List<Optional<NodeAddress>> targets = isKeeping ? List.of() : targets();
+        if (step(isKeeping, targets)) {
+            onChange.accept(isKeeping);
         }
     }
 
     /**
-     * Redirects the next few clients if the node is not ready. Returns whether the readiness has
-     * changed.
+     * Redirects the next few clients unless the node keeps its clients. Returns whether that state
+     * has changed.
      */
-    private synchronized boolean step(boolean isReady, List<Optional<NodeAddress>> targets) {
+    private synchronized boolean step(boolean isKeeping, List<Optional<NodeAddress>> targets) {
         forgetDepartures();
-        boolean wasReady = unreadySteps == 0;
-        unreadySteps = isReady ? 0 : Math.min(unreadySteps, NOTICE_STEPS) + 1;
-        if (wasReady && !isReady) {
-            clients.values().forEach(stay -> stay.returns = 0);
+        boolean wasKeeping = unreadySteps == 0;
+        unreadySteps = isKeeping ? 0 : Math.min(unreadySteps, NOTICE_STEPS) + 1;
+        if (wasKeeping || !isWithin(countedSinceNanos, FUTILE_EXPIRY)) {
             departed = 0;
             returned = 0;
+            countedSinceNanos = runtime.nanos();
+        }
+        if (wasKeeping && !isKeeping) {
+            clients.values().forEach(stay -> stay.returns = 0);
+
             stepClients = Math.max(STEP_CLIENTS_MIN, Math.ceilDiv(clients.size(), MOVE_STEPS));
             LOG.info("moving clients={} to other nodes", clients.size());
         }
@@ -270,7 +277,7 @@ public final class Redirects implements AutoCloseable {
                     .toList()
                     .forEach(one -> send(one.getKey(), one.getValue(), next(targets), true));
         }
-        return wasReady != isReady;
+        return wasKeeping != isKeeping;
     }
 
     private void forgetDepartures() {

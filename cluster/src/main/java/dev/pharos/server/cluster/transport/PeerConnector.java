@@ -58,8 +58,8 @@ final class PeerConnector {
     private static final Duration LATE_WINDOW = Duration.ofSeconds(20);
 
     /**
-     * The time to reconnect before a target counts as silent, for example after a pause of this
-     * node.
+     * A target counts as silent after this time without a connection. The delay lets this node
+     * reconnect after a pause.
      */
     private static final Duration SILENT_AFTER = Duration.ofSeconds(2);
 
@@ -125,13 +125,13 @@ final class PeerConnector {
         return isAbsent;
     }
 
-    /** Returns whether a target that was reached earlier has stopped answering. Thread-safe. */
+    /** Returns whether the target neither answers nor refuses connections. Thread-safe. */
     boolean isSilent() {
         PeerStatus now = status;
         Kind kind = now.problem().kind();
+        boolean hasLostRoute = firstHandshake.isPresent() && isAbsent && kind != Kind.REFUSED;
         return !now.reached()
-                && firstHandshake.isPresent()
-                && (kind == Kind.SILENT || (isAbsent && kind != Kind.REFUSED))
+                && (kind == Kind.SILENT || hasLostRoute)
                 && context.runtime().steadyMillis() - now.sinceMillis() >= SILENT_AFTER.toMillis();
     }
 

@@ -3,6 +3,7 @@ package dev.pharos.server.api.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.spi.NodeAddress;
 import io.grpc.Status;
@@ -162,7 +163,7 @@ final class HandshakeTest {
     @Test
     void unregistersAndClosesOnClose() {
         RpcProbe probe = engine.probe().setUp(PLAIN);
-        handler.only().close("closed by the test");
+        handler.only().close("closed by the test", ConnectionEnd.ORDERLY);
         assertThat(RpcProbe.await(probe.streamEnd()).isOk()).isFalse();
         await().until(() -> handler.disconnected.size() == 1);
     }
