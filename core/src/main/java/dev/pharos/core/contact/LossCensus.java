@@ -32,9 +32,10 @@ public final class LossCensus {
 
     /**
      * How long providers still count as lost after they have returned. Otherwise the slowest
-     * clients would look like lone clients at the end of a fault.
+     * clients would look like lone clients at the end of a fault. The Python SDK can take 30 s to
+     * register again.
      */
-    private static final long RETURNED_MILLIS = 30_000;
+    private static final long RETURNED_MILLIS = 40_000;
 
     /**
      * If a client is lost again within this time, its earlier loss continues. A client can seem to

@@ -36,6 +36,9 @@ final class ClientContact {
     /** How the client has lost its connection or its node, or null if it has lost neither. */
     @Nullable Loss loss;
 
+    /** The time when the loss began. Its cause may have changed since then. */
+    long firstLossMillis;
+
     /** The client's node, if the registration came from another node. */
     NodeId home = UNKNOWN_NODE;
 

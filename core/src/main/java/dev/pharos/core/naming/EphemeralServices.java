@@ -228,16 +228,15 @@ public final class EphemeralServices {
         }
     }
 
-    /** Returns whether a registration from an unreachable node must stay hidden. */
+    /**
+     * Returns whether a registration from an unreachable node must stay hidden. A new registration
+     * is shown, because it may replace a registration that its client had at another node.
+     */
     private static boolean staysHidden(
             @Nullable ClientRegistration known, NamingState.RegistrationStatus status) {
-        return status.loss()
-                .filter(
-                        cause ->
-                                known == null
-                                        ? cause == LossCause.NODE_UNREACHABLE
-                                        : known.hidden && cause != LossCause.NODE_AWAY)
-                .isPresent();
+        return known != null
+                && known.hidden
+                && status.loss().filter(cause -> cause != LossCause.NODE_AWAY).isPresent();
     }
 
     /**
@@ -249,6 +248,9 @@ public final class EphemeralServices {
             ClientId client,
             ClientRegistration registration,
             @Nullable Loss loss) {
+        if (loss != null && registration.contact.loss == null) {
+            registration.contact.firstLossMillis = loss.sinceMillis();
+        }
         registration.contact.loss = loss;
         if (loss == null || registration.sendsHeartbeats) {
             orphans.remove(service.name, client, registration.instances);

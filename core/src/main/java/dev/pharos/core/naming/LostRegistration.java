@@ -40,7 +40,7 @@ record LostRegistration(
                 service.name,
                 instance.address(),
                 kept.reason(),
-                loss.sinceMillis(),
+                registration.sendsHeartbeats ? loss.sinceMillis() : contact().firstLossMillis,
                 kept.untilMillis());
     }
 

@@ -113,12 +113,12 @@ final class ExpiryCheckTest {
     }
 
     @Test
-    void waitsHalfAMinuteForTheSlowestClient() {
+    void waitsForTheSlowestClient() {
         connect(ORDERS, "abc");
         close(BROKEN, "abc");
         register(ORDERS, ClientId.connection("new a"), "a");
         register(ORDERS, ClientId.connection("new b"), "b");
-        assertThat(callableAfter(30_000)).isEqualTo("abc");
+        assertThat(callableAfter(40_000)).isEqualTo("abc");
         assertThat(callableAfter(1_000)).isEqualTo("ab");
     }
 

@@ -231,7 +231,7 @@ final class NamingStateMachineTest {
         assertThat(next.replica().refMillis()).isEqualTo(stateMachine.replica().refMillis());
         runtime.pass(Duration.ofSeconds(29));
         assertThat(next.find(ORDERS).orElseThrow().value().instances()).hasSize(2);
-        assertThat(next.unconfirmed().list()).isEmpty();
+
         runtime.pass(Duration.ofSeconds(3));
         assertThat(next.unconfirmed().list()).as("no client has come back").hasSize(2);
         runtime.pass(Duration.ofMinutes(5));

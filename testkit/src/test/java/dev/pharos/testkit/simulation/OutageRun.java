@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 final class OutageRun {
     private static final int SERVICES = 6;
     private static final int MACHINES = 3;
-    private static final Duration POLL = ofMillis(100);
+    private static final Duration POLL = ofSeconds(1);
     private static final Duration LONGEST_FAULT = ofSeconds(285);
 
     /** The pause after an event, in which all clients return. */
@@ -160,13 +160,21 @@ final class OutageRun {
         time.pass(length);
     }
 
-    /** Cuts a node off from its peers. Its clients stay, as if they knew no other node. */
+    /**
+     * Cuts a node off from its peers. Some of its clients move, and the others know no other node.
+     */
     private void cutOff(NodeId lonely, Duration length) {
         needsEveryProvider = canProbe;
         for (NodeId other : ids) {
             if (!other.equals(lonely)) {
                 network.cut(lonely, other, SimulatedNetwork.Cut.DEAF);
                 network.cut(other, lonely, SimulatedNetwork.Cut.DEAF);
+            }
+        }
+        time.pass(ofSeconds(8));
+        for (SimProvider one : providers) {
+            if (one.isConnectedTo(nodes.get(lonely)) && time.random().nextBoolean()) {
+                one.close(ConnectionEnd.MOVED);
             }
         }
         time.pass(length);
@@ -185,9 +193,10 @@ final class OutageRun {
     private void leaveDuringFault() {
         block(providers, time.between(ofSeconds(10), CALM));
         SimProvider leaving = any(providers);
-        leaving.deregisterAt(nodes.get(any(ids)));
-        expectGone(leaving, POLL);
+
+        expectGone(leaving, ofMillis(100));
         expectGone(leaving, CALM);
+        leaving.deregisterAt(nodes.get(any(ids)));
         time.pass(CALM);
     }
 
@@ -218,19 +227,24 @@ final class OutageRun {
                                 .noneMatch(node -> isCallable(dead, node)));
     }
 
-    private void poll() {
-        for (SimNode node : serving()) {
-            for (SimProvider living : expected) {
-                if (!isCallable(living, node)
-                        && (needsEveryProvider
-                                || serviceOf(living).stream()
-                                        .noneMatch(one -> isCallable(one, node)))) {
-                    fail(
-                            "%s is missing at %s at %d ms",
-                            living.instance.ip(), node.id, time.millis());
-                }
+    /** Judges every list that a node pushes, so that even the shortest gap is found. */
+    private void judge(SimNode node) {
+        if (!node.isFilled()) {
+            return;
+        }
+        for (SimProvider living : expected) {
+            if (!isCallable(living, node)
+                    && (needsEveryProvider
+                            || serviceOf(living).stream()
+                                    .noneMatch(one -> isCallable(one, node)))) {
+                fail("%s is missing at %s at %d ms", living.instance.ip(), node.id, time.millis());
             }
         }
+    }
+
+    /** Judges the answers to queries, which also covers nodes that have just started. */
+    private void poll() {
+        serving().forEach(this::judge);
         time.after(POLL, this::poll);
     }
 
@@ -266,6 +280,7 @@ final class OutageRun {
         var saved = Optional.ofNullable(nodes.get(id)).map(SimNode::latestSnapshot);
         SimNode node = new SimNode(time, network, ids, id, new Folder(saved, starts++));
         node.observe((_, ip, _, timeout) -> probe(ip, timeout), new Connections(node, providers));
+        node.onPush(_ -> judge(node));
         nodes.put(id, node.replicateAfter(Duration.ZERO));
     }
 

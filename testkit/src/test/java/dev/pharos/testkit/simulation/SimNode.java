@@ -41,6 +41,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * One process of a simulated node: the naming services and everything below them, on a simulated
@@ -192,6 +193,11 @@ final class SimNode {
 
     void observe(Prober prober, SilentConnections connections) {
         stateMachine.observe(prober, connections);
+    }
+
+    /** Calls the listener whenever subscribers would get a new list. */
+    void onPush(Consumer<ServiceName> listener) {
+        stateMachine.setChangeListener(listener);
     }
 
     UnconfirmedInstances unconfirmed() {

@@ -85,6 +85,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private final AtomicLong answeredStamp = new AtomicLong();
 
     private volatile boolean hasInstances;
+    private volatile boolean isUsed;
 
     private record Subscribed(ServiceName service, String clusters) {}
 
@@ -149,6 +150,15 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     @Override
     public boolean hasInstances() {
         return hasInstances;
+    }
+
+    void setUsed() {
+        isUsed = true;
+    }
+
+    @Override
+    public boolean isUsed() {
+        return isUsed;
     }
 
     @Override

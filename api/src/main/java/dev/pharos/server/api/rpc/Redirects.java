@@ -157,6 +157,12 @@ public final class Redirects implements AutoCloseable {
         boolean hasInstances();
 
         /**
+         * Returns whether the client has sent any request on this connection, apart from health
+         * checks.
+         */
+        boolean isUsed();
+
+        /**
          * Asks the client to reconnect. If the target is empty, the client chooses a node itself.
          */
         void reset(Optional<NodeAddress> target);
@@ -375,6 +381,12 @@ public final class Redirects implements AutoCloseable {
                 return;
             }
             stay.redirect = Optional.empty();
+        }
+        // After a timeout, the Python SDK can leave an unused connection open. If that connection
+        // is
+        // closed, the SDK also drops its working connection, and with it its instances.
+        if (readiness.isCutOff() && !client.isUsed()) {
+            return;
         }
         boolean keepsInstances = redirect.isSent() && !keepsClients();
         if ((keepsInstances || !client.hasInstances()) && !targets().isEmpty()) {

@@ -201,6 +201,7 @@ public final class RpcDispatcher implements PayloadHandler, SilentConnections {
         if (client == null || answerer == null) {
             throw new RequestRefusedException(301, "the connection has ended");
         }
+        client.setUsed();
         JsonObject json = parsed(request);
         CompletableFuture<Caller> caller = authenticate(client, request);
         if (caller.isDone()) {

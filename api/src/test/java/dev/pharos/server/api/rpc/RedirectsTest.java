@@ -157,6 +157,19 @@ final class RedirectsTest {
     }
 
     @Test
+    void leavesAnUnusedConnectionOpenWhileItIsCutOff() {
+        Redirects redirects = redirects(THIS);
+        redirects.start(_ -> {});
+        RecordingClient used = connect(redirects, "host");
+        RecordingClient unused = connect(redirects, "host");
+        unused.isUsed = false;
+        isCutOff = true;
+        steps(50);
+        assertThat(used.reasons).isNotEmpty();
+        assertThat(unused.reasons).isEmpty();
+    }
+
+    @Test
     void leavesMostClientsAloneIfTheFirstFindNoBetterNode() {
         Redirects redirects = redirects(THIS);
         redirects.start(_ -> {});
@@ -231,6 +244,7 @@ final class RedirectsTest {
         private final List<String> targets = new ArrayList<>();
         private Runnable onReset = () -> {};
         private boolean hasInstances;
+        private boolean isUsed = true;
 
         private final List<String> reasons = new ArrayList<>();
 
@@ -246,6 +260,11 @@ final class RedirectsTest {
         @Override
         public boolean hasInstances() {
             return hasInstances;
+        }
+
+        @Override
+        public boolean isUsed() {
+            return isUsed;
         }
 
         @Override

@@ -42,10 +42,10 @@ public record UnconfirmedCheck(
         if (all.isEmpty()) {
             return List.of();
         }
-        long lastMillis =
-                all.stream().mapToLong(UnconfirmedInstance::untilMillis).max().orElseThrow();
+        long firstMillis =
+                all.stream().mapToLong(UnconfirmedInstance::untilMillis).min().orElseThrow();
         Instant until =
-                Instant.ofEpochMilli(lastMillis + runtime.millis() - runtime.steadyMillis());
+                Instant.ofEpochMilli(firstMillis + runtime.millis() - runtime.steadyMillis());
         List<ServiceName> services =
                 all.stream().map(UnconfirmedInstance::service).distinct().toList();
         List<ServiceName> named = services.stream().limit(NAMED_MAX).toList();

@@ -25,7 +25,7 @@ final class UnconfirmedCheckTest implements UnconfirmedInstances {
     private final UnconfirmedCheck check = new UnconfirmedCheck(runtime, this, "setting");
 
     @Test
-    void namesTheMostCommonReasonAndTheLatestTimeOnTheWallClock() {
+    void namesTheMostCommonReasonAndTheEarliestTimeOnTheWallClock() {
         assertThat(check.check()).isEmpty();
         runtime.setClock(Duration.ofHours(1));
         keep("carts", Reason.CONNECTIONS_BROKE, 300_400);
@@ -36,8 +36,9 @@ final class UnconfirmedCheckTest implements UnconfirmedInstances {
                 .extracting(one -> one.problem().headline().english())
                 .containsExactly(
                         "several clients fell silent together, so unconfirmed"
-                                + " instances (3 in total) stay listed until"
-                                + " 1970-01-01T01:05:00Z at the latest");
+                                + " instances (3 in total) stay listed; the first of them"
+                                + " expires at"
+                                + " 1970-01-01T01:00:10Z");
     }
 
     @Test

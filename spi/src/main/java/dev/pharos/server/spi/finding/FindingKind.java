@@ -1034,8 +1034,8 @@ public enum FindingKind {
     INSTANCES_UNCONFIRMED(
             WARNING,
             CLUSTER,
-            "{event}, so unconfirmed instances ({count} in total) stay listed until"
-                    + " {time} at the latest.\n"
+            "{event}, so unconfirmed instances ({count} in total) stay listed; the first of"
+                    + " them expires at {time}.\n"
                     + "Consumers still call these instances, although some may be dead. The"
                     + " affected services are: {services}",
             "check the proxy and the network between the clients and the nodes. If you"
@@ -1046,7 +1046,7 @@ public enum FindingKind {
             WARNING,
             CLUSTER,
             "a node is unreachable, so unconfirmed instances ({count} in total) stay"
-                    + " listed until {time} at the latest.\n"
+                    + " listed; the first of them expires at {time}.\n"
                     + "Consumers still call these instances, although some may be dead. The"
                     + " affected services are: {services}",
             "start the missing node, or repair the network between the nodes. If you"
