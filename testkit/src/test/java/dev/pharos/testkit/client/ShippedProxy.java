@@ -1,5 +1,6 @@
 package dev.pharos.testkit.client;
 
+import dev.pharos.testkit.cluster.NginxProxy;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.machine.FreePorts;
@@ -10,7 +11,6 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import org.awaitility.Awaitility;
 
 /** A proxy with its file from {@code deploy/} in front of three nodes, at ports of its own. */
@@ -26,10 +26,7 @@ final class ShippedProxy implements AutoCloseable {
         HAPROXY;
 
         boolean isInstalled() {
-            Path module = Path.of("/usr/lib/nginx/modules/ngx_stream_module.so");
-            return Tools.has(name().toLowerCase(Locale.ROOT))
-                    && (this != NGINX
-                            || Tools.found(Files.exists(module), module + " does not exist"));
+            return this == NGINX ? NginxProxy.isInstalled() : Tools.has("haproxy");
         }
     }
 

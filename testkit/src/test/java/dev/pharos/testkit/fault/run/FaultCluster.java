@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.service.encryption.KeyFile;
+import dev.pharos.testkit.client.ProviderPort;
+import dev.pharos.testkit.cluster.LoopbackRelay;
+import dev.pharos.testkit.cluster.NginxProxy;
 import dev.pharos.testkit.cluster.NodeNetwork;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.database.DatabaseServer;
@@ -22,19 +25,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Three nodes, each in a network namespace, with a disk in memory and a clock of its own, and
- * perhaps a database. A fourth place is for a node that joins for a while.
+ * perhaps a database. A fourth place is for a node that joins for a while. Providers and consumers
+ * each have a proxy in front of the three nodes.
  */
 final class FaultCluster implements AutoCloseable {
     static final int SIZE = 3;
@@ -45,11 +49,12 @@ final class FaultCluster implements AutoCloseable {
     private final Path folder;
     private final List<String> flags;
     private final String key = KeyFile.newKey();
-    private final Deque<Runnable> closing = new ArrayDeque<>();
+    private final Deque<Runnable> closing = new ConcurrentLinkedDeque<>();
     private final NodeNetwork network;
     private final Http http = new Http();
     private final List<SmallDisk> disks = new ArrayList<>();
     private final List<NodeProcess> nodes = new ArrayList<>();
+    private final List<NginxProxy> proxies = new ArrayList<>();
     private Optional<DatabaseServer> database = Optional.empty();
 
     /** Where the configurations are kept. */
@@ -70,6 +75,7 @@ final class FaultCluster implements AutoCloseable {
     /** Starts the nodes with these JVM flags, and waits until all serve. */
     static FaultCluster start(Path folder, Store store, List<String> flags) throws IOException {
         assumeThat(NodeNetwork.possible()).as("network namespaces are available").isTrue();
+        assumeThat(NginxProxy.isInstalled()).as("nginx is installed").isTrue();
         String problem = "the package libfaketime is not installed";
         assumeThat(Tools.found(findFaketime().isPresent(), problem)).as(problem).isTrue();
         FaultCluster cluster = new FaultCluster(folder, flags);
@@ -105,6 +111,12 @@ final class FaultCluster implements AutoCloseable {
             nodes.add(node);
         }
         awaitServing();
+        List<String> addresses = nodes.stream().map(NodeProcess::address).toList();
+        for (String name : List.of("providers-proxy", "consumers-proxy")) {
+            NginxProxy proxy = new NginxProxy(folder.resolve(name), addresses);
+            closing.push(proxy::close);
+            proxies.add(proxy);
+        }
     }
 
     private NodeProcess startNode(int place, Path data) throws IOException {
@@ -163,6 +175,25 @@ final class FaultCluster implements AutoCloseable {
 
     NodeNetwork network() {
         return network;
+    }
+
+    List<NginxProxy> proxies() {
+        return proxies;
+    }
+
+    NginxProxy providersProxy() {
+        return proxies.getFirst();
+    }
+
+    NginxProxy consumersProxy() {
+        return proxies.getLast();
+    }
+
+    /** Accepts the connections of all nodes at the loopback address of a living instance. */
+    void listen(String ip, int port) {
+        for (int place = 0; place < network.size(); place++) {
+            closing.push(new ProviderPort(LoopbackRelay.listen(network, place, ip, port))::close);
+        }
     }
 
     SmallDisk disk(int place) {
@@ -227,7 +258,7 @@ final class FaultCluster implements AutoCloseable {
         int httpPort = URI.create("http://" + node.address()).getPort();
         for (int place = 0; place < network.size(); place++) {
             for (int port : List.of(httpPort, httpPort + GRPC_OFFSET)) {
-                closing.push(new LoopbackRelay(network, place, port)::close);
+                closing.push(new LoopbackRelay(network, place, "127.0.0.1", port)::close);
             }
         }
         return node;

@@ -28,6 +28,7 @@ final class FaultRun implements AutoCloseable {
     private final Duration settling;
     private final Registrations registrations;
     private final Subscription subscription;
+    private final ProxiedServices proxied;
     private final LinkedServer linked;
     private final Doctors doctors;
     private final List<Writers> earlier = new ArrayList<>();
@@ -53,6 +54,7 @@ final class FaultRun implements AutoCloseable {
         this.linked = new LinkedServer(cluster);
         this.registrations = new Registrations(cluster);
         this.subscription = new Subscription(cluster);
+        this.proxied = new ProxiedServices(cluster);
     }
 
     Round round(FaultKind fault) throws IOException, InterruptedException {
@@ -97,6 +99,7 @@ final class FaultRun implements AutoCloseable {
         found.addAll(doctors.judge(settling));
         found.addAll(registrations.drainMissing());
         found.addAll(subscription.drainMissing());
+        found.addAll(proxied.drainMissing());
         return new Round(
                 fault, acknowledged + writers.acknowledged(), writers.longestOutage(), found);
     }
@@ -182,6 +185,7 @@ final class FaultRun implements AutoCloseable {
 
     @Override
     public void close() {
+        proxied.close();
         subscription.close();
         registrations.close();
     }

@@ -3,6 +3,7 @@ package dev.pharos.testkit.fault.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.testkit.cluster.NginxProxy;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.database.AccountMistake;
 import dev.pharos.testkit.database.DatabaseServer;
@@ -30,16 +31,23 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
     /** Longer than {@link Writers#KNOWN_AFTER}. */
     private static final Duration LONG = Duration.ofSeconds(8);
 
+    /** Longer than the lease of an instance and a grace period together, which are 30 s each. */
+    private static final Duration BEYOND_GRACE = Duration.ofSeconds(70);
+
+    /** The time after which the nodes must have noticed that a client is silent. */
+    private static final Duration SILENCE = Duration.ofSeconds(30);
+
     private static final int FLAP_MILLIS_MAX = 1_200;
 
     /**
-     * The findings that are true for a while whenever a fault stops writes or causes an election.
+     * The findings that are true for a while whenever a fault stops writes, causes an election or
+     * disconnects clients.
      */
-    static final String INTERRUPTED = "(no-leader|link-not-in-sync) .*";
+    static final String INTERRUPTED = "(no-leader|link-not-in-sync|instances-unconfirmed) .*";
 
     /**
-     * Makes a fault that lasts some seconds, and repairs it. Unless its name says otherwise, the
-     * fault hits the leader as often as a follower.
+     * Makes a fault, and repairs it. Unless its name says otherwise, the fault hits the leader as
+     * often as a follower.
      */
     void inject(FaultKind kind, int leader) throws IOException {
         int follower = (leader + 1 + random.nextInt(FaultCluster.SIZE - 1)) % FaultCluster.SIZE;
@@ -49,12 +57,12 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
             case KILL_FOLLOWER -> restart(kill(follower));
             case KILL_TWO -> restart(kill(victim, (victim + 1) % FaultCluster.SIZE));
             case KILL_ALL -> restart(kill(0, 1, 2));
-            case SUSPEND -> suspend(victim);
+            case SUSPEND -> suspend(victim, LONG);
             case CUT_ONE_WAY -> {
                 boolean isOutgoing = random.nextBoolean();
-                isolate(victim, isOutgoing, !isOutgoing);
+                isolate(victim, isOutgoing, !isOutgoing, LONG);
             }
-            case CUT_BOTH_WAYS -> isolate(victim, true, true);
+            case CUT_BOTH_WAYS -> isolate(victim, true, true, LONG);
             case CUT_ONE_LINK -> separate(leader, follower);
             case FLAP -> flap(victim);
             case NARROW_LINK -> narrow(victim);
@@ -97,6 +105,22 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
                             .slowDiskAndKill(victim, victim == leader ? follower : leader);
             case KILL_LEADER_DURING_REPLACEMENT ->
                     new DoubleFaults(this).replaceAndKill(follower, leader);
+            case RESTART_PROXIES -> restartProxies(cluster.proxies());
+            case RESTART_PROVIDERS_PROXY -> restartProxies(List.of(cluster.providersProxy()));
+            case LONG_KILL_PROVIDERS_PROXY -> {
+                cluster.providersProxy().kill();
+                watchLostProviders();
+                cluster.providersProxy().restart();
+            }
+            case LONG_SUSPEND_PROVIDERS_PROXY -> suspendProxies(List.of(cluster.providersProxy()));
+            case LONG_SUSPEND_PROXIES -> suspendProxies(cluster.proxies());
+            case LONG_SUSPEND -> suspend(victim, BEYOND_GRACE);
+            case LONG_SUSPEND_ALL -> {
+                cluster.nodes().forEach(NodeProcess::freeze);
+                Loops.pass(BEYOND_GRACE);
+                cluster.nodes().forEach(NodeProcess::thaw);
+            }
+            case LONG_CUT -> isolate(victim, true, true, BEYOND_GRACE);
             case RESTART_WITHOUT_DATABASE -> new DoubleFaults(this).restartWithoutDatabase(victim);
             case KILL_DATABASE -> {
                 cluster.database().kill();
@@ -184,14 +208,33 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
                 .forEach(CompletableFuture::join);
     }
 
-    private void suspend(int victim) {
+    private static void restartProxies(List<NginxProxy> proxies) {
+        proxies.forEach(NginxProxy::kill);
+        Loops.pass(BRIEF);
+        proxies.forEach(NginxProxy::restart);
+        Loops.pass(LONG); // the clients reconnect
+    }
+
+    private void suspendProxies(List<NginxProxy> proxies) {
+        proxies.forEach(NginxProxy::freeze);
+        watchLostProviders();
+        proxies.forEach(NginxProxy::thaw);
+    }
+
+    private void watchLostProviders() {
+        Loops.pass(SILENCE);
+        watchAll(
+                BEYOND_GRACE.minus(SILENCE), new Expected("instances-unconfirmed .*", INTERRUPTED));
+    }
+
+    private void suspend(int victim, Duration time) {
         cluster.node(victim).freeze();
         Expected expected = new Expected(missing(victim), INTERRUPTED);
-        doctors.watch(LONG, place -> Optional.of(expected).filter(_ -> place != victim));
+        doctors.watch(time, place -> Optional.of(expected).filter(_ -> place != victim));
         cluster.node(victim).thaw();
     }
 
-    private void isolate(int victim, boolean outgoing, boolean incoming) {
+    private void isolate(int victim, boolean outgoing, boolean incoming, Duration time) {
         cut(victim, outgoing, incoming);
         Expected inside =
                 new Expected(
@@ -200,7 +243,7 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
                                 + "|"
                                 + INTERRUPTED);
         Expected outside = new Expected(missing(victim), INTERRUPTED);
-        doctors.watch(LONG, place -> Optional.of(place == victim ? inside : outside));
+        doctors.watch(time, place -> Optional.of(place == victim ? inside : outside));
         cluster.network().heal();
     }
 

@@ -31,6 +31,7 @@ final class Registrations implements AutoCloseable {
 
     Registrations(FaultCluster cluster) {
         this.cluster = cluster;
+        IPS.forEach(ip -> cluster.listen(ip, 80));
         register(STEADY);
         for (int i = 0; i < IPS.size(); i++) {
             int first = i;

@@ -15,13 +15,17 @@ import java.util.stream.Collectors;
 final class Subscription implements AutoCloseable {
     static final String STAYING = "staying";
     static final String MOVING = "moving";
+    private static final String IP = "127.0.3.1";
 
+    private final FaultCluster cluster;
     private final ClientProcess provider;
     private final ClientProcess subscriber;
     private int port = 1;
     private List<SeenInstance> lastSeen = List.of();
 
     Subscription(FaultCluster cluster) {
+        this.cluster = cluster;
+        cluster.listen(IP, port);
         this.provider = open(cluster, "provider");
         this.subscriber = open(cluster, "subscriber");
         for (String service : List.of(STAYING, MOVING)) {
@@ -40,13 +44,13 @@ final class Subscription implements AutoCloseable {
     }
 
     private void register(String service) {
-        provider.call(
-                "register", "service", service, "ip", "127.0.3.1", "port", String.valueOf(port));
+        provider.call("register", "service", service, "ip", IP, "port", String.valueOf(port));
     }
 
     /** Replaces the moving instance by one at another port. */
     void move() {
         port++;
+        cluster.listen(IP, port);
         register(MOVING);
     }
 
@@ -75,7 +79,7 @@ final class Subscription implements AutoCloseable {
      */
     List<Promise.Violation> outdated() {
         subscriber.drainInstances(MOVING).forEach(seen -> lastSeen = seen);
-        return SeenInstance.addresses(lastSeen).contains("127.0.3.1:" + port)
+        return SeenInstance.addresses(lastSeen).contains(IP + ":" + port)
                 ? List.of()
                 : List.of(
                         Promise.SUBSCRIBERS_FOLLOW.broken(

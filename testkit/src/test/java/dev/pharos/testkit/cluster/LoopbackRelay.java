@@ -1,9 +1,8 @@
-package dev.pharos.testkit.fault.run;
+package dev.pharos.testkit.cluster;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
-import dev.pharos.testkit.cluster.NodeNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
@@ -20,23 +19,27 @@ import java.util.concurrent.CompletableFuture;
  * Makes a loopback port of this machine reachable at the same address in the network namespace of a
  * node. The nodes of tests allow only loopback addresses, also for the other side of a link.
  */
-final class LoopbackRelay implements AutoCloseable {
+public final class LoopbackRelay implements AutoCloseable {
     private static final int READ_ONLY = 0;
     private static final int CLONE_NEWNET = 0x40000000;
 
     private final ServerSocket listener;
 
-    LoopbackRelay(NodeNetwork network, int place, int port) {
-        String namespace = "/var/run/netns/" + network.inside(place).getLast();
-        // A socket stays in the namespace in which it was made. The thread that enters it ends.
-        listener =
-                CompletableFuture.supplyAsync(
-                                () -> listen(namespace, port), Thread.ofPlatform()::start)
-                        .join();
+    public LoopbackRelay(NodeNetwork network, int place, String ip, int port) {
+        listener = listen(network, place, ip, port);
         Thread.startVirtualThread(this::accept);
     }
 
-    private static ServerSocket listen(String namespace, int port) {
+    /** Returns a socket that listens at a loopback address in the namespace of a node. */
+    public static ServerSocket listen(NodeNetwork network, int place, String ip, int port) {
+        String namespace = "/var/run/netns/" + network.inside(place).getLast();
+        // A socket stays in the namespace in which it was made. The thread that enters it ends.
+        return CompletableFuture.supplyAsync(
+                        () -> listen(namespace, ip, port), Thread.ofPlatform()::start)
+                .join();
+    }
+
+    private static ServerSocket listen(String namespace, String ip, int port) {
         try (Arena arena = Arena.ofConfined()) {
             int file =
                     (int)
@@ -47,7 +50,7 @@ final class LoopbackRelay implements AutoCloseable {
             if (status != 0) {
                 throw new IOException("setns has failed");
             }
-            return new ServerSocket(port, 100, InetAddress.getLoopbackAddress());
+            return new ServerSocket(port, 100, InetAddress.ofLiteral(ip));
         } catch (Throwable failure) {
             throw new IllegalStateException("cannot listen in " + namespace, failure);
         }
