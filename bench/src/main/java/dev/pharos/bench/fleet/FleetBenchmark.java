@@ -20,6 +20,8 @@ public final class FleetBenchmark {
     private static final int WARM_UP_STEPS = 4;
     private static final int SETTLE_SECONDS = 10;
     private static final int REST_SECONDS = 30;
+    private static final int REST_WARM_UP_SECONDS = 90;
+    private static final int REST_MINUTES = 5;
     private static final int CONFIG_CHANGES = 3;
     private static final int CONFIG_SECONDS = 5;
     private static final int LOGINS = 60;
@@ -41,6 +43,7 @@ public final class FleetBenchmark {
     /**
      * Takes {@code SCRIPT FOLDER CLIENTS STEPS ADDRESSES KILLED}. If the addresses are empty,
      * starts three nodes. Otherwise {@code KILLED} is the address of the node to kill, or empty.
+     * With 0 steps, only measures the fleet at rest.
      */
     public static void main(String[] arguments) {
         EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -59,8 +62,9 @@ public final class FleetBenchmark {
             var benchmark =
                     new FleetBenchmark(
                             new Fleet(cluster, Integer.parseInt(arguments[2]) / Fleet.INSTANCES));
-            benchmark.run(Integer.parseInt(arguments[3]));
-            if (isOwn) {
+            int steps = Integer.parseInt(arguments[3]);
+            benchmark.run(steps);
+            if (isOwn && steps > 0) {
                 benchmark.kill((nodes.leader().node() + 1) % ThreeMembers.SIZE);
             } else if (!arguments[5].isEmpty()) {
                 benchmark.kill(addresses.indexOf(arguments[5]));
@@ -78,6 +82,10 @@ public final class FleetBenchmark {
                     "CPU and memory are not measured, because the nodes do not all run on this"
                             + " machine as this user",
                     List.of());
+        }
+        if (steps == 0) {
+            rest();
+            return;
         }
         measure(
                 "warm-up",
@@ -100,6 +108,14 @@ public final class FleetBenchmark {
                         fleet.cluster().logIn(client);
                     }
                 });
+    }
+
+    private void rest() throws Exception {
+        load.startClients();
+        measure("warm-up", () -> TimeUnit.SECONDS.sleep(REST_WARM_UP_SECONDS));
+        for (int minute = 1; minute <= REST_MINUTES; minute++) {
+            measure("at rest, minute " + minute, () -> TimeUnit.MINUTES.sleep(1));
+        }
     }
 
     private void changeSharedConfig() throws Exception {

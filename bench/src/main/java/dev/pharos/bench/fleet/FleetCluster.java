@@ -3,7 +3,6 @@ package dev.pharos.bench.fleet;
 import dev.pharos.bench.connection.GrpcLoadConnection;
 import dev.pharos.bench.connection.ResponseBytes;
 import dev.pharos.bench.server.PharosNodes;
-import dev.pharos.bench.server.ThreeMembers;
 import dev.pharos.server.diagnosis.PortOwner;
 import dev.pharos.testkit.cluster.Curl;
 import io.netty.channel.EventLoopGroup;
@@ -17,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /**
  * The cluster that a fleet uses. It may be any server that speaks Nacos' protocols. Thread-safe.
@@ -51,11 +49,7 @@ final class FleetCluster {
     static FleetCluster start(PharosNodes nodes, EventLoopGroup loops) throws Exception {
         String password = UUID.randomUUID().toString();
         nodes.startWithLogins(password);
-        List<String> addresses =
-                IntStream.range(0, ThreeMembers.SIZE)
-                        .mapToObj(node -> "127.0.0.1:" + PharosNodes.httpPort(node))
-                        .toList();
-        return new FleetCluster(loops, addresses, "nacos", password);
+        return new FleetCluster(loops, PharosNodes.addresses(), "nacos", password);
     }
 
     /** Logs in at the node of a client, and returns the token. */

@@ -19,7 +19,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Three nodes with embedded storage and default settings. */
@@ -50,6 +49,11 @@ public final class PharosNodes implements ThreeMembers {
 
     public static int grpcPort(int node) {
         return httpPort(node) + 1000;
+    }
+
+    /** Returns the HTTP addresses of the nodes, each as {@code HOST:PORT}. */
+    public static List<String> addresses() {
+        return IntStream.range(0, SIZE).mapToObj(node -> "127.0.0.1:" + httpPort(node)).toList();
     }
 
     public BenchmarkTarget target(int node) {
@@ -99,17 +103,13 @@ public final class PharosNodes implements ThreeMembers {
     }
 
     private ProcessBuilder command(int node) {
-        String list =
-                IntStream.range(0, SIZE)
-                        .mapToObj(i -> "127.0.0.1:" + httpPort(i))
-                        .collect(Collectors.joining(","));
         return new ProcessBuilder(
                 script,
                 "start",
                 "--data=" + dataFolder(node),
                 "--port=" + httpPort(node),
                 "--set=nacos.standalone=false",
-                "--set=nacos.member.list=" + list);
+                "--set=nacos.member.list=" + String.join(",", addresses()));
     }
 
     public Path dataFolder(int node) {

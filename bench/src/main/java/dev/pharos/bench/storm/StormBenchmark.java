@@ -4,9 +4,11 @@ import dev.pharos.bench.load.ResultPrinter;
 import dev.pharos.bench.server.PharosNodes;
 import dev.pharos.bench.server.ProcessStats;
 import dev.pharos.bench.server.ThreeMembers;
+import dev.pharos.testkit.cluster.NginxProxy;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Restart storm: thousands of clients on three nodes, of which one is killed, and then all. Ends
- * with 1 if a list lacked a live instance, or the leader changed while a majority ran. Run by
- * {@code bench/storm}.
+ * Restart storm: thousands of clients on three nodes, of which one is killed, and then all. If the
+ * clients use a proxy, the proxy restarts instead. Ends with 1 if a list lacked a live instance, or
+ * the leader changed while a majority ran. Run by {@code bench/storm}.
  */
 public final class StormBenchmark {
     private static final int CURRENT_SECONDS_MAX = 300;
@@ -40,22 +42,42 @@ public final class StormBenchmark {
         this.nodes = nodes;
     }
 
-    /** Arguments: {@code SCRIPT FOLDER CLIENTS}. */
-    public static void main(String[] arguments) throws Exception {
+    /** Arguments: {@code SCRIPT FOLDER CLIENTS USES_PROXY}. */
+    public static void main(String[] arguments) {
         EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         int code = 1;
         try (PharosNodes nodes = new PharosNodes(loops, arguments[0], Path.of(arguments[1]))) {
             ResultPrinter.print("load average before: %s", List.of(ProcessStats.loadAverage()));
-            StormBenchmark benchmark = new StormBenchmark(nodes, new StormConnector(loops));
+            int clients = Integer.parseInt(arguments[2]);
+            StormPorts.start(clients);
             nodes.startAll();
-            benchmark.startClients(Integer.parseInt(arguments[2]) / StormClient.INSTANCES);
-            benchmark.killFollower();
-            benchmark.killAll();
+            List<NginxProxy> proxies =
+                    Boolean.parseBoolean(arguments[3])
+                            ? startProxies(Path.of(arguments[1]), clients)
+                            : List.of();
+            StormBenchmark benchmark =
+                    new StormBenchmark(nodes, new StormConnector(loops, proxies));
+            benchmark.startClients(clients / StormClient.INSTANCES);
+            if (proxies.isEmpty()) {
+                benchmark.killFollower();
+                benchmark.killAll();
+            } else {
+                benchmark.restart(proxies);
+            }
             code = benchmark.isSound ? 0 : 1;
-        } catch (IllegalStateException e) {
-            System.err.println(e.getMessage());
+        } catch (Exception e) {
+            System.err.println("bench/storm has failed: " + e);
         }
         System.exit(code); // the clients would reconnect forever
+    }
+
+    /** Starts as many processes of nginx as the clients need. They end with the driver. */
+    private static List<NginxProxy> startProxies(Path folder, int clients) throws IOException {
+        List<NginxProxy> proxies = new ArrayList<>();
+        for (int i = 0; i < Math.ceilDiv(clients, NginxProxy.CLIENTS_MAX); i++) {
+            proxies.add(new NginxProxy(folder.resolve("proxy" + i), PharosNodes.addresses()));
+        }
+        return proxies;
     }
 
     private void startClients(int services) throws Exception {
@@ -95,6 +117,20 @@ public final class StormBenchmark {
         PharosNodes.Leader elected = nodes.leader();
         measure("all three killed and started", elected.node(), begin);
         judge(elected);
+    }
+
+    private void restart(List<NginxProxy> proxies) throws Exception {
+        RemovalCounter counter = new RemovalCounter(clients.size() / StormClient.INSTANCES);
+        PharosNodes.Leader before = nodes.leader();
+        Stopwatch begin = new Stopwatch(nodes, connector);
+        proxies.forEach(NginxProxy::kill);
+        TimeUnit.SECONDS.sleep(1);
+        proxies.forEach(NginxProxy::restart);
+        measure("proxy restarted", before.node(), begin);
+        judge(before);
+        int removed = counter.removed();
+        isSound &= removed == 0;
+        ResultPrinter.print("  %d of %d instances were removed", List.of(removed, clients.size()));
     }
 
     /** Changes the shared configuration, and reports when all clients have it and their lists. */

@@ -3,8 +3,6 @@ package dev.pharos.bench.storm;
 import dev.pharos.bench.connection.EncodedRequests;
 import dev.pharos.bench.connection.GrpcLoadConnection;
 import dev.pharos.bench.connection.ResponseBytes;
-import dev.pharos.bench.load.Providers;
-import dev.pharos.bench.server.ThreeMembers;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -85,9 +83,8 @@ final class StormClient implements Runnable {
 
     @Override
     public void run() {
-        for (int node = number; ; node++) {
-            try (GrpcLoadConnection connection =
-                    connector.connect(node % ThreeMembers.SIZE, this::pushed)) {
+        for (int attempt = 0; ; attempt++) {
+            try (GrpcLoadConnection connection = connector.connect(number, attempt, this::pushed)) {
                 serve(connection);
             } catch (Exception _) { // the node is gone, or not ready
                 LockSupport.parkNanos(
@@ -101,7 +98,10 @@ final class StormClient implements Runnable {
         CompletableFuture<Void> ended = connection.ended().toCompletableFuture();
         var _ = ended.thenRun(events::release);
         try {
-            insist(connection, EncodedRequests.register(name(number), Providers.ip(number), 80, 0));
+            insist(
+                    connection,
+                    EncodedRequests.register(
+                            name(number), StormPorts.ip(number), StormPorts.PORT, 0));
             for (int i = 1; i <= SUBSCRIPTIONS; i++) {
                 check(insist(connection, EncodedRequests.subscribe(name(number + i))));
             }

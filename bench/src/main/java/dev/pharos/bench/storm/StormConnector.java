@@ -2,7 +2,10 @@ package dev.pharos.bench.storm;
 
 import dev.pharos.bench.connection.GrpcLoadConnection;
 import dev.pharos.bench.server.PharosNodes;
+import dev.pharos.bench.server.ThreeMembers;
+import dev.pharos.testkit.cluster.NginxProxy;
 import io.netty.channel.EventLoopGroup;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -16,10 +19,13 @@ final class StormConnector {
     private static final int HANDSHAKES_MAX = 1_000;
 
     private final EventLoopGroup loops;
+    private final List<NginxProxy> proxies;
     private final LongAdder received = new LongAdder();
     private final Semaphore handshakes = new Semaphore(HANDSHAKES_MAX, true);
 
-    StormConnector(EventLoopGroup loops) {
+    /** If there are no proxies, the clients connect to the nodes directly. */
+    StormConnector(EventLoopGroup loops, List<NginxProxy> proxies) {
+        this.proxies = proxies;
         this.loops = loops;
     }
 
@@ -28,11 +34,15 @@ final class StormConnector {
         return received.sum();
     }
 
-    GrpcLoadConnection connect(int node, Consumer<byte[]> pushes) throws Exception {
+    /** Connects to the proxy of a client, or to another node with each attempt. */
+    GrpcLoadConnection connect(int client, int attempt, Consumer<byte[]> pushes) throws Exception {
+        int port =
+                proxies.isEmpty()
+                        ? PharosNodes.grpcPort((client + attempt) % ThreeMembers.SIZE)
+                        : proxies.get(client % proxies.size()).grpcPort();
         handshakes.acquire();
         try {
-            return GrpcLoadConnection.open(
-                    loops, PharosNodes.grpcPort(node), pushes.andThen(_ -> received.increment()));
+            return GrpcLoadConnection.open(loops, port, pushes.andThen(_ -> received.increment()));
         } finally {
             handshakes.release();
         }
