@@ -34,7 +34,7 @@ final class PlantedBugFaultIT {
                             "server.service.config.ConfigListenService.findDiffering",
                             FaultKind.KILL_LEADER);
             case LIVE_INSTANCES_STAY ->
-                    new Bug("server.service.naming.InstanceService.renew", FaultKind.SLOW_DISK);
+                    new Bug("core.contact.LossCensus.count", FaultKind.RESTART_PROVIDERS_PROXY);
             case DEREGISTERED_INSTANCES_GO ->
                     new Bug("core.naming.EphemeralServices.withdraw", FaultKind.SLOW_DISK);
             case ONE_HOLDER -> new Bug("core.lock.LockState.isFreeFor", FaultKind.KILL_LEADER);
