@@ -119,6 +119,7 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
                 cluster.nodes().forEach(NodeProcess::freeze);
                 Loops.pass(BEYOND_GRACE);
                 cluster.nodes().forEach(NodeProcess::thaw);
+                Loops.pass(LONG); // the clients reconnect
             }
             case LONG_CUT -> isolate(victim, true, true, BEYOND_GRACE);
             case RESTART_WITHOUT_DATABASE -> new DoubleFaults(this).restartWithoutDatabase(victim);
