@@ -5,8 +5,10 @@ import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
@@ -49,10 +51,16 @@ public final class LossCensus {
      */
     private static final long FAILOVER_MILLIS = 10_000;
 
-    /** A node needs noticeable time to handle this many closes. */
+    /**
+     * A wave has at least this many losses in a second. A busy node needs many seconds to handle a
+     * large wave, so all losses of a wave belong together.
+     */
     private static final int WAVE_MIN = 50;
 
-    /** A wave of closes is over after this time without a further close. */
+    /**
+     * A wave of closes is over after this time without a further close, plus a millisecond for each
+     * of its closes.
+     */
     private static final long WAVE_GAP_MILLIS = 400;
 
     private static final long NOT_YET = Long.MAX_VALUE;
@@ -62,6 +70,7 @@ public final class LossCensus {
     private Map<Endpoint, Entry> providers = new LinkedHashMap<>();
     private final TreeMap<Long, Integer> lossesBySecond = new TreeMap<>();
     private final TreeMap<Long, Integer> closesBySecond = new TreeMap<>();
+    private final Map<Onset, Group> groups = new LinkedHashMap<>();
     private int localCloses;
     private long lastCloseMillis = Long.MIN_VALUE;
 
@@ -92,6 +101,13 @@ public final class LossCensus {
     public record Onset(long second, boolean isClose) {
         private long windowSeconds() {
             return isClose ? CLOSE_SECONDS : SILENCE_SECONDS;
+        }
+    }
+
+    /** The losses that belong together: their first and last second, and their number. */
+    private record Group(long from, long to, int size) {
+        boolean includesAny(TreeSet<Long> seconds) {
+            return !seconds.subSet(from, to + 1).isEmpty();
         }
     }
 
@@ -159,6 +175,7 @@ public final class LossCensus {
         }
         lossesBySecond.clear();
         closesBySecond.clear();
+        groups.clear();
         localCloses = 0;
         for (Entry entry : providers.values()) {
             lossesBySecond.merge(entry.onset.second(), 1, Integer::sum);
@@ -177,7 +194,7 @@ public final class LossCensus {
      * that fails over promptly is forgotten at once, because it can evidently reach the cluster.
      */
     private void recordReturns(BiPredicate<ServiceName, Endpoint> isListed, long nowMillis) {
-        Map<Onset, Long> lastReturns = new LinkedHashMap<>();
+        TreeSet<Long> returning = new TreeSet<>();
         for (Entry entry : entries.values()) {
             if (!entry.isSeen
                     && !entry.isFailingOver
@@ -185,28 +202,49 @@ public final class LossCensus {
                     && isListed.test(entry.client.service(), entry.client.endpoint())) {
                 entry.returnedMillis = nowMillis;
             }
-            if (entry.returnedMillis != NOT_YET) {
-                lastReturns.merge(entry.onset, entry.returnedMillis, Math::max);
+            if (entry.returnedMillis != NOT_YET
+                    && nowMillis - entry.returnedMillis <= RETURNED_MILLIS) {
+                returning.add(entry.onset.second());
             }
         }
-        lastReturns.values().removeIf(at -> nowMillis - at > RETURNED_MILLIS);
+
         entries.values()
                 .removeIf(
                         entry ->
                                 entry.returnedMillis == NOT_YET
                                         ? !entry.isSeen
-                                        : !lastReturns.containsKey(entry.onset));
+                                        : !group(entry.onset).includesAny(returning));
     }
 
     private int together(Onset onset) {
-        long window = onset.windowSeconds();
+        return group(onset).size();
+    }
+
+    private Group group(Onset onset) {
+        return groups.computeIfAbsent(onset, this::findGroup);
+    }
+
+    private Group findGroup(Onset onset) {
         TreeMap<Long, Integer> bySecond = onset.isClose() ? closesBySecond : lossesBySecond;
-        int sum = 0;
-        for (int count :
-                bySecond.subMap(onset.second() - window, onset.second() + window + 1).values()) {
-            sum += count;
+        long from = endOfWave(onset, bySecond.descendingMap()) - onset.windowSeconds();
+        long to = endOfWave(onset, bySecond) + onset.windowSeconds();
+        return new Group(
+                from, to, bySecond.subMap(from, to + 1).values().stream().reduce(0, Integer::sum));
+    }
+
+    /**
+     * Follows a wave in the order of the map, and returns its last second. Without a wave, returns
+     * the onset.
+     */
+    private static long endOfWave(Onset onset, NavigableMap<Long, Integer> bySecond) {
+        long end = onset.second();
+        for (var next : bySecond.tailMap(end).entrySet()) {
+            if (Math.abs(next.getKey() - end) > SILENCE_SECONDS) {
+                break;
+            }
+            end = next.getValue() >= WAVE_MIN ? next.getKey() : end;
         }
-        return sum;
+        return end;
     }
 
     /** Returns when and how the loss of a client of this round began. */
@@ -218,7 +256,8 @@ public final class LossCensus {
     public boolean wasLostAround(Onset onset, Endpoint provider) {
         Entry entry = providers.get(provider);
         return entry != null
-                && Math.abs(entry.onset.second() - onset.second()) <= onset.windowSeconds();
+                && entry.onset.second() >= group(onset).from()
+                && entry.onset.second() <= group(onset).to();
     }
 
     /**
@@ -240,9 +279,12 @@ public final class LossCensus {
         if (2 * together > (isClose ? fleet.get().connected() : fleet.get().all())) {
             return Extent.MOST;
         }
-        boolean isWave = together >= WAVE_MIN && nowMillis - WAVE_GAP_MILLIS < lastCloseMillis;
+        boolean isWave =
+                together >= WAVE_MIN && nowMillis - WAVE_GAP_MILLIS - together < lastCloseMillis;
         // If this node has lost all its clients, slower nodes may be about to report the same.
-        boolean isWholeNode = localCloses >= Math.max(SEVERAL, fleet.get().connectedHere());
+        boolean isWholeNode =
+                localCloses >= Math.max(SEVERAL, fleet.get().connectedHere())
+                        && nowMillis - CLOSE_SECONDS * SECOND_MILLIS < lastCloseMillis;
         return isClose && (isWave || isWholeNode) ? Extent.GROWING : Extent.SEVERAL;
     }
 

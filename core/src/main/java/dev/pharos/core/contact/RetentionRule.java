@@ -23,7 +23,7 @@ public record RetentionRule(long maxMillis) {
     private static final long MOVE_MILLIS = 10_000;
 
     /** The longest wait for the end of a wave of broken connections. */
-    private static final long GROWING_MILLIS = 5_000;
+    private static final long GROWING_MILLIS = 30_000;
 
     /** The longest wait for a first probe before an instance is shown as unconfirmed. */
     private static final long FIRST_PROBE_MILLIS = 1_000;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The rule for lost clients on one node. Each letter is the address of one provider. */
@@ -120,6 +121,23 @@ final class ExpiryCheckTest {
         register(ORDERS, ClientId.connection("new b"), "b");
         assertThat(callableAfter(40_000)).isEqualTo("abc");
         assertThat(callableAfter(1_000)).isEqualTo("ab");
+    }
+
+    /** An overloaded node needs many seconds to handle the closes of one proxy restart. */
+    @Test
+    void takesASlowWaveOfClosesForOneFault() {
+        connect(ORDERS, "abc");
+        List<ClientId> others =
+                IntStream.range(0, 1_500).mapToObj(i -> ClientId.connection("c" + i)).toList();
+        others.forEach(id -> register(OTHER, id, id.value()));
+        close(BROKEN, "a");
+        for (int i = 0; i < others.size(); i++) {
+            ClientId id = others.get(i);
+            state.apply(new Disconnect(id, BROKEN, now));
+            register(OTHER, ClientId.connection("new" + i), id.value());
+            callableAfter(i % 30 == 29 ? 300 : 0);
+        }
+        assertThat(callableAfter(5_000)).isEqualTo("abc");
     }
 
     /** The gRPC server forgets a connection a moment before the state machine learns of its end. */

@@ -33,6 +33,12 @@ final class ExpirySweeper implements UnconfirmedInstances {
     /** The pause before an extra check, while a verdict is open. */
     private static final Duration HURRIED = Duration.ofMillis(160);
 
+    /**
+     * Extra checks run only while a check is quicker than this, so that they do not delay returning
+     * clients.
+     */
+    private static final long QUICK_MILLIS = 100;
+
     private final NodeRuntime runtime;
     private final StateSettings settings;
     private final NamingState state;
@@ -41,6 +47,7 @@ final class ExpirySweeper implements UnconfirmedInstances {
     private final EventRecorder recorder;
     private final SuspensionDetector suspensions;
     private boolean isGraceProlonged;
+    private long lastCheckMillis;
     private final AtomicBoolean isHurrying = new AtomicBoolean();
     private volatile boolean isStarted;
     private volatile Optional<InstanceProber> prober = Optional.empty();
@@ -94,7 +101,10 @@ final class ExpirySweeper implements UnconfirmedInstances {
 
     /** Schedules an extra check if a verdict is open. Call this only from the queue's writer. */
     void hurryIfUndecided() {
-        if (isStarted && state.expiry().isUndecided() && isHurrying.compareAndSet(false, true)) {
+        if (isStarted
+                && lastCheckMillis < QUICK_MILLIS
+                && state.expiry().isUndecided()
+                && isHurrying.compareAndSet(false, true)) {
             runtime.after(
                     HURRIED,
                     queue.loop(),
@@ -147,6 +157,7 @@ final class ExpirySweeper implements UnconfirmedInstances {
     }
 
     private boolean checkOnce(long nowMillis) {
+        long startMillis = runtime.steadyMillis();
         if (state.isSweepComplete()) {
             markSilentConnections(nowMillis);
         }
@@ -154,6 +165,7 @@ final class ExpirySweeper implements UnconfirmedInstances {
         if (state.isSweepComplete()) {
             finishCheck(nowMillis);
         }
+        lastCheckMillis = runtime.steadyMillis() - startMillis;
         return state.isSweepComplete();
     }
 
