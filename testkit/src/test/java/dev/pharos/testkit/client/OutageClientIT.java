@@ -122,7 +122,8 @@ final class OutageClientIT {
 
         assertThat(failures).as("the logs are in %s", FOLDER).isEmpty();
         // A consumer that had lost its subscription would have missed nothing either.
-        services.forEach(service -> service.addProvider(providersProxy.address()));
+        String node = cluster.nodes().getFirst().address();
+        services.forEach(service -> service.addProvider(node));
         services.forEach(WatchedService::awaitAllProviders);
     }
 
