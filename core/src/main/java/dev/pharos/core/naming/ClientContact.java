@@ -140,7 +140,13 @@ final class ClientContact {
      */
     boolean isOverdue(HeartbeatPolicy policy, long nowMillis) {
         long gapMillis = lastGapMillis < policy.timeoutMillis() ? lastGapMillis : 0;
-        return nowMillis - lastHeardMillis > patienceMillis(policy, gapMillis);
+        // A client with a long timeout may be silent on purpose, until that timeout is near.
+        long nearTimeoutMillis =
+                policy.healthyMillis()
+                        - policy.intervalMillis()
+                        - HeartbeatPolicy.DEFAULT.timeoutMillis();
+        return nowMillis - lastHeardMillis
+                > Math.max(nearTimeoutMillis, patienceMillis(policy, gapMillis));
     }
 
     /**

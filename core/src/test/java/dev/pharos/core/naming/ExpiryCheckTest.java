@@ -177,6 +177,23 @@ final class ExpiryCheckTest {
     }
 
     @Test
+    void doesNotTakeSilenceWithinALongTimeoutForAFault() {
+        var timeouts =
+                Map.of(
+                        HeartbeatPolicy.TIMEOUT_KEY,
+                        "3600000",
+                        HeartbeatPolicy.REMOVAL_KEY,
+                        "3600000");
+        for (String ip : List.of("a", "b", "c")) {
+            Instance patient = Instance.at(ORDERS, ip, 80).withMetadata(timeouts);
+            state.apply(new Register(ORDERS, address(ip), List.of(patient), true, now));
+            state.apply(new Renew(ORDERS, address(ip), now));
+        }
+        beat("d");
+        assertThat(callableAfter(15_100)).isEqualTo("abc");
+    }
+
+    @Test
     void stopsBlamingANodeThatHasBeenUnreachableForLong() {
         state.expiry().partitions().record(Partition.PARTIAL, now);
         beat("a");
