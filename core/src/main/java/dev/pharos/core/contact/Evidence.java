@@ -1,7 +1,7 @@
 package dev.pharos.core.contact;
 
 /**
- * What a node knows about one lost client of one service.
+ * The evidence about one lost client of one service.
  *
  * @param dueMillis the result of {@link RetentionRule#dueMillis}
  * @param partition the partition behind which the client may still be alive

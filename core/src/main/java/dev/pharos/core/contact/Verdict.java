@@ -1,6 +1,6 @@
 package dev.pharos.core.contact;
 
-/** What {@link RetentionRule} decides about an instance whose client is lost. */
+/** The decision of {@link RetentionRule} about an instance whose client is lost. */
 public enum Verdict {
     /** The instance stays, because its usual timeout or grace period is still running. */
     NOT_DUE,

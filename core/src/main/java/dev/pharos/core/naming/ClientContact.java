@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node knows about the contact with the client of one registration. It is not replicated.
+ * This node's record of the contact with the client of one registration. It is not replicated.
  * Times are on the clock of {@link EphemeralCommand#atMillis}.
  */
 final class ClientContact {

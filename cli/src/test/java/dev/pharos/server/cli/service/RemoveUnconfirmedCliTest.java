@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What an operator sees and does after a proxy has dropped three living providers. */
+/** Tests the operator's commands after a proxy has dropped three living providers. */
 final class RemoveUnconfirmedCliTest {
     private static final String BROKE = "the connections of several clients broke together";
 
