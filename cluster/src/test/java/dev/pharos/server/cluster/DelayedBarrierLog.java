@@ -2,6 +2,7 @@ package dev.pharos.server.cluster;
 
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.log.CommandLog;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -14,12 +15,12 @@ import java.util.function.Supplier;
 public record DelayedBarrierLog(CommandLog log, Supplier<? extends CompletionStage<Void>> caughtUp)
         implements CommandLog {
     @Override
-    public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+    public <O extends Outcome> CompletionStage<O> append(Command<O> command, Deadline deadline) {
         return log.append(command);
     }
 
     @Override
-    public CompletionStage<Void> barrier() {
+    public CompletionStage<Void> barrier(Deadline deadline) {
         return caughtUp.get().thenCompose(_ -> log.barrier());
     }
 

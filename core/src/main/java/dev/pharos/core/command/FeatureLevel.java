@@ -47,6 +47,10 @@ public record FeatureLevel(int number, Phrase features) {
     public static final FeatureLevel SHORT_LIVED_OVERRIDES =
             new FeatureLevel(6, new Phrase("the early expiry of disabled addresses"));
 
+    /** Nodes tell each other their last revision while the database is down. */
+    public static final FeatureLevel DATABASE_REVISIONS =
+            new FeatureLevel(6, new Phrase("queries for the revision of the database"));
+
     /** The level of this release. */
     public static final FeatureLevel CURRENT = SHORT_LIVED_OVERRIDES;
 

@@ -13,6 +13,7 @@ import dev.pharos.server.cluster.raft.history.HistoryFiles;
 import dev.pharos.server.cluster.raft.snapshot.BackupFile;
 import dev.pharos.server.cluster.raft.snapshot.NodeSnapshotSource;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.log.BackupSource;
@@ -62,7 +63,8 @@ public record DatabaseBackup(
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             ReviewView before = state.of(ReviewState.SUBJECT).view();
             StateSnapshot snapshot =
-                    StageFailures.await(log.barrier().thenCompose(_ -> state.snapshot()));
+                    StageFailures.await(
+                            log.barrier(Deadline.OPERATOR).thenCompose(_ -> state.snapshot()));
             if (before.publication().isEmpty()
                     && before.counters().publication()
                             == snapshot.of(ReviewState.SUBJECT).counters().publication()) {

@@ -112,7 +112,10 @@ public final class DiskCheck {
      * This state is not reported as a problem, because it occurs at every start and ends by itself.
      */
     private boolean isOnlyCatchingUp() {
-        return health.filter(member -> member.lag().isPresent() && member.diskTrouble().isEmpty())
+        return health.filter(
+                        member ->
+                                member.outdatedReason().isPresent()
+                                        && member.diskTrouble().isEmpty())
                 .isPresent();
     }
 }

@@ -858,11 +858,10 @@ public final class SettingKeys {
     public static final SettingKey<Duration> LOG_TIMEOUT =
             DURABLE_CHANGES.free(
                     SettingKey.duration("pharos.log.write-timeout", "10s", "100ms..5m"),
-                    "How long a request waits for its change to be written to the Raft log. After"
-                            + " this timeout, the client is told that the outcome is unknown,"
-                            + " because the change may still be applied later. With a database,"
-                            + " a change that is still queued after this time is refused as"
-                            + " overload.",
+                    "The longest time that a write waits while the Raft log or the database is"
+                            + " busy. A change that is still queued after this time is refused. For"
+                            + " any other change, the client is told that the outcome is unknown."
+                            + " While there is no leader or no database, a write fails sooner.",
                     "pharos.log.patience");
     public static final SettingKey<Long> SNAPSHOT_SIZE =
             DURABLE_CHANGES.free(
@@ -880,10 +879,11 @@ public final class SettingKeys {
                     "The time after which the node takes a new snapshot, if anything has changed.",
                     "pharos.snapshot.every");
     public static final SettingKey<Duration> ELECTION_TIMEOUT =
-            DURABLE_CHANGES.equal(
-                    SettingKey.duration("pharos.raft.election-timeout", "500ms", "100ms..60s"),
+            DURABLE_CHANGES.free(
+                    SettingKey.duration("pharos.raft.election-timeout", "1400ms", "100ms..60s"),
                     "How long a node waits for a message from the leader before it starts"
-                            + " an election.");
+                            + " an election. The node does not count its own pauses. If the"
+                            + " connection to the leader breaks, the election starts at once.");
     public static final SettingKey<Duration> ELECTION_DELAY_MAX =
             DURABLE_CHANGES.free(
                     SettingKey.duration("pharos.raft.election-delay-max", "150ms", "50ms..10s"),

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.WriteTimer;
 import dev.pharos.server.spi.cluster.MemberHealth;
 import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.log.Freshness;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,11 +19,13 @@ final class DiskCheckTest {
     private static final Optional<Fault> FAULT =
             Optional.of(new Fault.Unavailable(Phrase.of("why"), Phrase.of("wait")));
 
+    private static final Freshness NEVER = new Freshness(new ManualRuntime());
+
     private record Health(
             Optional<Fault> diskTrouble,
             Optional<Duration> slowWrite,
-            Optional<Fault> lag,
-            Optional<Fault> isolation)
+            Optional<Fault> outdatedReason,
+            Freshness freshness)
             implements MemberHealth {}
 
     @Test
@@ -33,13 +37,13 @@ final class DiskCheckTest {
     @Test
     void slowDiskIsNamedAsSoonAsTheMemberKnowsIt() {
         Optional<Duration> write = Optional.of(Duration.ofMillis(700));
-        assertThat(findings(new Health(FAULT, write, FAULT, Optional.empty())))
+        assertThat(findings(new Health(FAULT, write, FAULT, NEVER)))
                 .contains("disk-slow")
                 .doesNotContain("writes-refused");
     }
 
     private static List<String> findings(Optional<Fault> diskTrouble) {
-        return findings(new Health(diskTrouble, Optional.empty(), FAULT, Optional.empty()));
+        return findings(new Health(diskTrouble, Optional.empty(), FAULT, NEVER));
     }
 
     private static List<String> findings(MemberHealth health) {

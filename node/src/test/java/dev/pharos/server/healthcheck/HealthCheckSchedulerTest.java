@@ -19,6 +19,7 @@ import dev.pharos.core.naming.PersistentCommand.Unpersist;
 import dev.pharos.core.naming.PersistentCommand.UpdateCluster;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.fixtures.ManualRuntime;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.CommitHandler;
@@ -215,7 +216,8 @@ final class HealthCheckSchedulerTest {
         public void close() {}
 
         @Override
-        public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+        public <O extends Outcome> CompletionStage<O> append(
+                Command<O> command, Deadline deadline) {
             if (command instanceof MarkHealth verdict) {
                 results.add(verdict);
             }
@@ -224,7 +226,7 @@ final class HealthCheckSchedulerTest {
         }
 
         @Override
-        public CompletionStage<Void> barrier() {
+        public CompletionStage<Void> barrier(Deadline deadline) {
             return CompletableFuture.completedStage(null);
         }
     }

@@ -3,6 +3,7 @@ package dev.pharos.server.service;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Deadline;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -18,23 +19,23 @@ public interface AuditTrail {
     AuditTrail NONE =
             new AuditTrail() {
                 @Override
-                public CompletionStage<Void> ready() {
+                public CompletionStage<Void> ready(Deadline deadline) {
                     return CompletableFuture.completedStage(null);
                 }
 
                 @Override
                 public CompletionStage<Void> record(Caller caller, Phrase change) {
-                    return ready();
+                    return CompletableFuture.completedStage(null);
                 }
 
                 @Override
                 public CompletionStage<Void> recordOnce(AuditStamp by, Phrase change) {
-                    return ready();
+                    return CompletableFuture.completedStage(null);
                 }
             };
 
     /** Fails if the cluster cannot store entries now, for example because it has no leader. */
-    CompletionStage<Void> ready();
+    CompletionStage<Void> ready(Deadline deadline);
 
     /** Records a change that has just been made. */
     CompletionStage<Void> record(Caller caller, Phrase change);

@@ -22,7 +22,10 @@ import java.util.function.Supplier;
 public record CommandWriter(CommandLog log, AccessControl access, DecisionLog decisions) {
     /** Appends a command and returns its outcome. The stage fails if the command is refused. */
     public <O extends Outcome> CompletionStage<O> append(Caller caller, Command<O> command) {
-        return append(caller, command, () -> OutcomeStages.applied(log.append(command)));
+        return append(
+                caller,
+                command,
+                () -> OutcomeStages.applied(log.append(command, caller.deadline())));
     }
 
     /**
@@ -43,7 +46,7 @@ public record CommandWriter(CommandLog log, AccessControl access, DecisionLog de
                 command instanceof ConfigCommand && declared.audit() == Audit.TRAIL;
         CompletionStage<T> done =
                 needsQuorumCheck
-                        ? access.audit().ready().thenCompose(_ -> appending.get())
+                        ? access.audit().ready(caller.deadline()).thenCompose(_ -> appending.get())
                         : appending.get();
         return switch (declared.audit()) {
             case HISTORY -> decisions.logRefusal(caller, line, done);

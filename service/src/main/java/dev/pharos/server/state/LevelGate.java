@@ -6,6 +6,7 @@ import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.MemberLevels;
 import dev.pharos.server.spi.log.MemberLevels.Member;
@@ -55,30 +56,36 @@ public record LevelGate(MemberLevels members, StateMachines state) {
     public CommandLog guard(CommandLog log) {
         return new CommandLog() {
             @Override
-            public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+            public <O extends Outcome> CompletionStage<O> append(
+                    Command<O> command, Deadline deadline) {
                 FeatureLevel level = command.declaration().level();
                 if (level.number() <= state.level().get()) {
-                    return log.append(command);
+                    return log.append(command, deadline);
                 }
                 Command<O> older = command.forOlderRelease();
                 if (older.declaration().level().number() < level.number()) {
-                    return confirm(level)
+                    return confirm(level, deadline)
                             .handle((_, refused) -> refused == null)
                             .thenCompose(
-                                    isAllowed -> isAllowed ? log.append(command) : append(older));
+                                    isAllowed ->
+                                            isAllowed
+                                                    ? log.append(command, deadline)
+                                                    : append(older, deadline));
                 }
-                return confirm(level).thenCompose(_ -> log.append(command));
+                return confirm(level, deadline).thenCompose(_ -> log.append(command, deadline));
             }
 
-            private CompletionStage<Void> confirm(FeatureLevel level) {
+            private CompletionStage<Void> confirm(FeatureLevel level, Deadline deadline) {
                 // Checks twice. A node that has just joined may not know all members at the first
                 // check. After the barrier, it knows them all.
-                return check(level).thenCompose(_ -> log.barrier()).thenCompose(_ -> check(level));
+                return check(level)
+                        .thenCompose(_ -> log.barrier(deadline))
+                        .thenCompose(_ -> check(level));
             }
 
             @Override
-            public CompletionStage<Void> barrier() {
-                return log.barrier();
+            public CompletionStage<Void> barrier(Deadline deadline) {
+                return log.barrier(deadline);
             }
 
             @Override

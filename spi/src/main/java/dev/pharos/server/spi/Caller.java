@@ -18,6 +18,7 @@ import java.util.function.Supplier;
  *     address if none was reported
  * @param token an access token that the client sent although no login is required. It has not been
  *     verified yet.
+ * @param deadline how long the writes of this caller wait for a leader or the database
  */
 public record Caller(
         String ip,
@@ -25,7 +26,8 @@ public record Caller(
         String app,
         Principal principal,
         String claimedIp,
-        Optional<String> token) {
+        Optional<String> token,
+        Deadline deadline) {
     /**
      * The user name of a caller who has access to the node's data folder. This caller has all
      * rights.
@@ -48,7 +50,7 @@ public record Caller(
 
     /** Creates a caller without an unverified token. */
     public Caller(String ip, String agent, String app, Principal principal, String claimedIp) {
-        this(ip, agent, app, principal, claimedIp, Optional.empty());
+        this(ip, agent, app, principal, claimedIp, Optional.empty(), Deadline.CLIENT);
     }
 
     /** Returns the authenticated user, or an empty string if no login is required. */
@@ -62,12 +64,16 @@ public record Caller(
      */
     public Caller withToken(Supplier<Optional<String>> sent) {
         return user().isEmpty()
-                ? new Caller(ip, agent, app, principal, claimedIp, sent.get())
+                ? new Caller(ip, agent, app, principal, claimedIp, sent.get(), deadline)
                 : this;
     }
 
     public Caller with(Principal known) {
-        return new Caller(ip, agent, app, known, claimedIp);
+        return new Caller(ip, agent, app, known, claimedIp, Optional.empty(), deadline);
+    }
+
+    public Caller with(Deadline other) {
+        return new Caller(ip, agent, app, principal, claimedIp, token, other);
     }
 
     /** Leaves out the token, because this text may be written to the log file. */

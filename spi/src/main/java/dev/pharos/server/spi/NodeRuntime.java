@@ -26,6 +26,15 @@ public interface NodeRuntime {
         return nanos() / 1_000_000;
     }
 
+    /**
+     * Returns the time of a monotonic clock that stands still while this process is paused, in
+     * nanoseconds. Use it to measure how long another process has been silent. This node's own
+     * pause then never counts against that process.
+     */
+    default long awakeNanos() {
+        return nanos();
+    }
+
     RandomGenerator random();
 
     /**

@@ -5,9 +5,11 @@ import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Fault;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.log.CatchUpStatus;
 import dev.pharos.server.spi.log.CommitHandler;
+import dev.pharos.server.spi.log.Freshness;
 import dev.pharos.server.spi.store.ClusterStore;
 import dev.pharos.server.spi.store.ConfigReplica;
 import dev.pharos.server.spi.store.ContentStore;
@@ -22,8 +24,8 @@ import java.util.function.LongFunction;
  * Code outside of the storage packages sees the database only through this interface.
  *
  * <p>The methods fail in the same way as the methods of {@link
- * dev.pharos.server.spi.log.CommandLog}. While the database is unavailable, writes are refused, and
- * the refusal contains the database's error message.
+ * dev.pharos.server.spi.log.CommandLog}. While the database is unavailable, writes are refused at
+ * their deadline, and the refusal contains the database's error message.
  */
 public interface DatabaseStore extends CatchUpStatus, AutoCloseable {
     /**
@@ -57,7 +59,7 @@ public interface DatabaseStore extends CatchUpStatus, AutoCloseable {
      * Starts to notify the other nodes after each write to the database, and to receive their
      * notifications.
      */
-    void exchange(ChangeHints with);
+    void exchange(DatabasePeers with);
 
     /**
      * Makes the reader of the configuration history reconnect whenever this node switches to
@@ -81,10 +83,22 @@ public interface DatabaseStore extends CatchUpStatus, AutoCloseable {
     Optional<Fault> refusal();
 
     /** Commits a command, and completes when this node has applied it. */
-    CompletionStage<ConfigOutcome> append(ConfigCommand command);
+    CompletionStage<ConfigOutcome> append(ConfigCommand command, Deadline deadline);
+
+    /** Commits a command of an import or another task of an operator. */
+    default CompletionStage<ConfigOutcome> append(ConfigCommand command) {
+        return append(command, Deadline.OPERATOR);
+    }
 
     /** Completes when this node has applied every change that any node has acknowledged. */
-    CompletionStage<Void> barrier();
+    CompletionStage<Void> barrier(Deadline deadline);
+
+    default CompletionStage<Void> barrier() {
+        return barrier(Deadline.OPERATOR);
+    }
+
+    /** Returns when this node last read all changes from the database. */
+    Freshness freshness();
 
     /**
      * Imports the configurations of a data folder into the database, and then calls {@link

@@ -3,6 +3,7 @@ package dev.pharos.server.storage;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.CommitHandler;
 import java.util.concurrent.CompletionStage;
@@ -24,17 +25,17 @@ public record RoutingCommandLog(
     }
 
     @Override
-    public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+    public <O extends Outcome> CompletionStage<O> append(Command<O> command, Deadline deadline) {
         return (Command<?>) command instanceof ConfigCommand config
-                ? CommitHandler.typed(configs.append(config))
-                : services.append(command);
+                ? CommitHandler.typed(configs.append(config, deadline))
+                : services.append(command, deadline);
     }
 
     @Override
-    public CompletionStage<Void> barrier() {
+    public CompletionStage<Void> barrier(Deadline deadline) {
         return waitsForServices
-                ? services.barrier().thenCombine(configs.barrier(), (_, _) -> null)
-                : configs.barrier();
+                ? services.barrier(deadline).thenCombine(configs.barrier(deadline), (_, _) -> null)
+                : configs.barrier(deadline);
     }
 
     @Override

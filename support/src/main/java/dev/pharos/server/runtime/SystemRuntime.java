@@ -41,11 +41,13 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     private final ExecutorService virtualThreads =
             Executors.newThreadPerTaskExecutor(
                     Thread.ofVirtual().name("pharos-task-", 0).factory());
+    private final AwakeClock awake = new AwakeClock(System::nanoTime);
     private final Executor tasks = this::startTask;
     private final List<Loop> loops = new CopyOnWriteArrayList<>();
 
     /**
-     * Creates a runtime. Each thread starts when it gets its first task.
+     * Creates a runtime, and starts its timer thread. Each other thread starts when it gets its
+     * first task.
      *
      * @param broken the callback for a failure. It runs on the failed thread, and gets the loop's
      *     name (or {@code tasks}) and the exception.
@@ -60,6 +62,19 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
         var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
         int carriers = Runtime.getRuntime().availableProcessors() + SPARE_CARRIERS;
         scheduler.setParallelism(Math.max(carriers, scheduler.getParallelism()));
+        tick();
+    }
+
+    /**
+     * Advances the clock of {@link #awakeNanos}. The ticks share the wake-ups of periodic tasks.
+     */
+    private void tick() {
+        awake.tick();
+        long interval = AwakeClock.TICK.toNanos();
+        after(
+                Duration.ofNanos(interval - Math.floorMod(nanos(), interval)),
+                Runnable::run,
+                this::tick);
     }
 
     @Override
@@ -70,6 +85,11 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     @Override
     public long nanos() {
         return System.nanoTime();
+    }
+
+    @Override
+    public long awakeNanos() {
+        return awake.nanos();
     }
 
     @Override

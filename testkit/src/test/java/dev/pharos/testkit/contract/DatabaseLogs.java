@@ -5,6 +5,7 @@ import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.server.bootstrap.storage.ChangeLogCodec;
 import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.CommitHandler;
@@ -70,13 +71,14 @@ public final class DatabaseLogs {
     /** The log of a test ends with its server. */
     private record WithServer(CommandLog log, DatabaseServer server) implements CommandLog {
         @Override
-        public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
-            return log.append(command);
+        public <O extends Outcome> CompletionStage<O> append(
+                Command<O> command, Deadline deadline) {
+            return log.append(command, deadline);
         }
 
         @Override
-        public CompletionStage<Void> barrier() {
-            return log.barrier();
+        public CompletionStage<Void> barrier(Deadline deadline) {
+            return log.barrier(deadline);
         }
 
         @Override

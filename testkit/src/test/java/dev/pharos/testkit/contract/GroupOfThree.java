@@ -10,11 +10,11 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.MembershipChange;
-import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.member.ClusterAccess;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.runtime.SystemRuntime;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.log.CommandLog;
@@ -114,20 +114,19 @@ public final class GroupOfThree implements CommandLog {
         SystemRuntime runtime = new SystemRuntime((_, failure) -> failure.printStackTrace());
         PeerConnections connections = InProcessPeers.open(runtime, id, 0);
         Fault noLeader = new Fault.NoLeader(Phrase.of("no leader in this test"), Phrase.of("wait"));
-        ClusterAccess cluster =
-                new ClusterAccess(connections, () -> new NoLeaderReason(noLeader, 60_000));
+        ClusterAccess cluster = new ClusterAccess(connections, () -> noLeader);
         RaftLog log = RaftLogs.member(runtime, id.value(), folder, handler, cluster);
         return new Node(id, runtime, connections, log);
     }
 
     @Override
-    public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
-        return nodes.getFirst().log.append(command);
+    public <O extends Outcome> CompletionStage<O> append(Command<O> command, Deadline deadline) {
+        return nodes.getFirst().log.append(command, deadline);
     }
 
     @Override
-    public CompletionStage<Void> barrier() {
-        return nodes.getFirst().log.barrier();
+    public CompletionStage<Void> barrier(Deadline deadline) {
+        return nodes.getFirst().log.barrier(deadline);
     }
 
     @Override

@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.StageFailures;
-import dev.pharos.server.storage.ChangeHints;
+import dev.pharos.server.storage.DatabasePeers;
 import dev.pharos.server.storage.LocalCopy;
 import dev.pharos.server.storage.StorageSettings;
 import java.nio.file.Path;
@@ -39,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource(DatabaseKind.OF_THIS_RUN)
 final class DatabaseAwayTest {
-    private static final Duration REFUSED = Duration.ofSeconds(1);
+    private static final Duration REFUSED = Deadline.CLIENT.time();
     private static final Duration BACK = Duration.ofSeconds(5);
 
     /** Time by which a busy machine may exceed the other two. */
@@ -105,7 +108,10 @@ final class DatabaseAwayTest {
     }
 
     private static Fault refusal(StorageNode node) {
-        CompletableFuture<ConfigOutcome> reply = node.submitOnce(publication("a", "refused"));
+        CompletableFuture<ConfigOutcome> reply =
+                node.log()
+                        .append(publication("a", "refused"), Deadline.CLIENT)
+                        .toCompletableFuture();
         Throwable failure =
                 reply.handle((_, thrown) -> thrown)
                         .orTimeout(REFUSED.plus(BUSY).toMillis(), TimeUnit.MILLISECONDS)
@@ -197,24 +203,43 @@ final class DatabaseAwayTest {
         }
     }
 
-    /** Makes the node a member of a cluster whose hints never arrive. */
+    /**
+     * Makes the node a member of a cluster whose other node sends no hints, and cannot be asked.
+     */
     private static void joinWithoutHints(StorageNode node) {
-        node.log().exchange(new ChangeHints(new DirectLink(), List::of));
+        node.log()
+                .exchange(
+                        new DatabasePeers(
+                                new DirectLink().withoutHandlers(),
+                                () -> List.of(new NodeId("other")),
+                                _ -> 0));
     }
 
     @Test
-    void memberMayLackConfigurationsWhileTheDatabaseIsSilentButNotWhileItIsDown() throws Exception {
+    void memberStaysCurrentWithoutTheDatabaseOnlyIfItsPeersAnswer() throws Exception {
         try (StorageNode standalone = node();
-                StorageNode member = node()) {
-            joinWithoutHints(member);
+                StorageNode cutOff = node();
+                StorageNode member = node();
+                StorageNode peer = node()) {
+            joinWithoutHints(cutOff);
+            DirectLink link = new DirectLink();
+            peer.log().exchange(new DatabasePeers(link, List::of, _ -> 0));
+            member.log()
+                    .exchange(
+                            new DatabasePeers(
+                                    link.withoutHandlers(),
+                                    () -> List.of(new NodeId("peer")),
+                                    _ -> FeatureLevel.CURRENT.number()));
             member.publish("a", "one");
-            server.freeze();
-            await().until(() -> member.log().incompleteReason().isPresent());
+            server.kill();
+
+            await().until(() -> cutOff.log().incompleteReason().isPresent());
+            await().until(
+                            () ->
+                                    !member.log().freshness().isCurrent()
+                                            && member.log().incompleteReason().isEmpty());
             assertThat(member.text("a")).isEqualTo("one");
             assertThat(standalone.log().incompleteReason()).isEmpty();
-
-            server.kill();
-            await().until(() -> member.log().incompleteReason().isEmpty());
         }
     }
 
@@ -428,7 +453,7 @@ final class DatabaseAwayTest {
             String now = node.text("count");
             String next = Integer.toString(Integer.parseInt(now) + 1);
             try {
-                if (node.submitOnce(publicationIf("count", next, md5(now))).join()
+                if (node.submit(publicationIf("count", next, md5(now))).join()
                         instanceof ConfigOutcome.Done) {
                     done.incrementAndGet();
                 }

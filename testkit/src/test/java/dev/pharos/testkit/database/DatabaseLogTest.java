@@ -20,7 +20,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.spi.log.CommitHandler;
-import dev.pharos.server.storage.ChangeHints;
+import dev.pharos.server.storage.DatabasePeers;
 import dev.pharos.server.storage.StorageSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -234,9 +234,12 @@ final class DatabaseLogTest {
         try (StorageNode one = node();
                 StorageNode two = StorageNode.start(rarely)) {
             DirectLink link = new DirectLink();
-            ChangeHints hints = new ChangeHints(link, () -> List.of(new NodeId("two")));
+            var hints = new DatabasePeers(link, () -> List.of(new NodeId("two")), _ -> 0);
             two.log().exchange(hints);
-            one.log().exchange(new ChangeHints(link.withoutHandlers(), hints.others()));
+            one.log()
+                    .exchange(
+                            new DatabasePeers(
+                                    link.withoutHandlers(), hints.others(), hints.levelOf()));
             for (String text : List.of("first", "second")) {
                 one.run(publication("a", text));
                 two.awaitText("a", text);

@@ -135,7 +135,7 @@ final class SlowWriteTest {
 
     /** Publishes, and returns the message of the failure, or an empty text after a success. */
     private static CompletableFuture<String> refusal(StorageNode node, String dataId, String text) {
-        return node.submitOnce(publication(dataId, text))
+        return node.submit(publication(dataId, text))
                 .handle((_, failure) -> failure == null ? "" : failure.getMessage());
     }
 

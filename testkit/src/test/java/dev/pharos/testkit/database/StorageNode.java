@@ -20,7 +20,6 @@ import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.runtime.SystemRuntime;
-import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.log.CommitHandler;
 import dev.pharos.server.spi.store.ClusterStore;
@@ -43,27 +42,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** State machines and the log of a node on a database, without anything around them. */
 final class StorageNode implements AutoCloseable {
     private static final Duration SOON = Duration.ofMinutes(5);
-
-    /**
-     * Matches the refusals that a busy machine causes. These include a closed connection, because
-     * the database ends the session of a node that has paused for five seconds.
-     */
-    private static final Pattern SLOW =
-            Pattern.compile(
-                    "has not answered for|ms to answer|overloaded"
-                            + "|Socket error|idle-in-transaction timeout");
-
-    private static final Executor LATER =
-            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
 
     private final SystemRuntime runtime =
             new SystemRuntime((_, failure) -> failure.printStackTrace());
@@ -194,49 +178,12 @@ final class StorageNode implements AutoCloseable {
                 plain.atMillis());
     }
 
-    /** Repeats a command that was refused only because the machine is busy. */
     CompletableFuture<ConfigOutcome> submit(ConfigCommand command) {
-        return submitOnce(command)
-                .exceptionallyCompose(
-                        refused ->
-                                isSlowness(refused)
-                                        ? CompletableFuture.supplyAsync(() -> command, LATER)
-                                                .thenCompose(this::submit)
-                                        : CompletableFuture.failedFuture(refused))
-                .orTimeout(SOON.toSeconds(), TimeUnit.SECONDS);
-    }
-
-    CompletableFuture<ConfigOutcome> submitOnce(ConfigCommand command) {
         return log.append(command).toCompletableFuture();
     }
 
-    private static boolean isSlowness(Throwable refused) {
-        return StageFailures.fault(refused)
-                .filter(Fault.Unavailable.class::isInstance)
-                .filter(fault -> SLOW.matcher(fault.message()).find())
-                .isPresent();
-    }
-
-    /** Runs a command once, also where a busy machine leaves its outcome unknown for a while. */
     ConfigOutcome run(ConfigCommand command) throws Exception {
-        long before = configs.revision();
-        try {
-            return submit(command).get(SOON.toSeconds(), TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            if (!StageFailures.is(Fault.OutcomeUnknown.class, e)) {
-                throw e;
-            }
-            await().atMost(SOON)
-                    .until(
-                            () ->
-                                    log.barrier()
-                                            .handle((_, failure) -> failure == null)
-                                            .toCompletableFuture()
-                                            .join());
-            return configs.revision() > before
-                    ? new ConfigOutcome.Done(configs.revision())
-                    : run(command);
-        }
+        return submit(command).get(SOON.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** Publishes a content, and requires success. */

@@ -17,6 +17,7 @@ import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.service.lock.LockService;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.cluster.LockFacts;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -203,7 +204,8 @@ final class LockServiceTest {
     /** Applies a command unless there is no leader, and reports the trouble if there is one. */
     private final class TroubledLog implements CommandLog {
         @Override
-        public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+        public <O extends Outcome> CompletionStage<O> append(
+                Command<O> command, Deadline deadline) {
             if (trouble.equals(Optional.of(NO_LEADER))) {
                 return OutcomeStages.refused(NO_LEADER);
             }
@@ -212,7 +214,7 @@ final class LockServiceTest {
         }
 
         @Override
-        public CompletionStage<Void> barrier() {
+        public CompletionStage<Void> barrier(Deadline deadline) {
             return CompletableFuture.completedStage(null);
         }
 

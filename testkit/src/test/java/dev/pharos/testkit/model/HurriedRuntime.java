@@ -113,6 +113,11 @@ final class HurriedRuntime implements NodeRuntime {
     }
 
     @Override
+    public long awakeNanos() {
+        return system.awakeNanos();
+    }
+
+    @Override
     public RandomGenerator random() {
         return system.random();
     }

@@ -2,6 +2,7 @@ package dev.pharos.testkit.state;
 
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.CommitHandler;
 import java.util.concurrent.CompletionStage;
@@ -15,12 +16,13 @@ public final class DirectCommandLog implements CommandLog {
     }
 
     @Override
-    public synchronized <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+    public synchronized <O extends Outcome> CompletionStage<O> append(
+            Command<O> command, Deadline deadline) {
         return handler.committed(command);
     }
 
     @Override
-    public CompletionStage<Void> barrier() {
+    public CompletionStage<Void> barrier(Deadline deadline) {
         throw new UnsupportedOperationException("this log does not track applied commands");
     }
 

@@ -16,7 +16,6 @@ import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.api.response.CodedErrors;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.ResultsV1;
 import dev.pharos.server.service.account.AccountService;
@@ -95,7 +94,7 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, Login
         String user = request.get(AccountEndpoints.USERNAME);
         if (clients == LoginReport.Mode.ENFORCED
                 || (request.api() == Api.AUTH_V3 && !isJavaSdk(request.call()))) {
-            return CodedErrors.isRequested(request.call())
+            return request.call().wantsCodedErrors()
                     ? attempt(request, user)
                     : Responses.recover(
                             attempt(request, user),

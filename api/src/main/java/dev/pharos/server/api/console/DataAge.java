@@ -1,93 +1,50 @@
 package dev.pharos.server.api.console;
 
+import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Language;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.http.ErrorResponder;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
-import dev.pharos.server.api.response.CodedErrors;
-import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.log.Freshness;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Measures how long this node has been cut off from the leader or from its database, and warns
- * callers that its data may be out of date.
+ * Warns callers while a store of this node is not current, according to its {@link Freshness}.
+ * Thread-safe and non-blocking.
  *
- * <p>Thread-safe. Never blocks.
+ * @param log the freshness of the Raft log, or empty on a standalone node
+ * @param database the freshness of the database, or empty on a node without a database
+ * @param refusals supplies the cause of the lag
  */
-public final class DataAge {
+public record DataAge(
+        Optional<Freshness> log, Optional<Freshness> database, Supplier<WriteRefusals> refusals) {
     /**
-     * The response header that a node adds while it is cut off. Its value is a human-readable
+     * The response header that a node adds while it is not current. Its value is a human-readable
      * warning.
      */
     public static final String HEADER = "Pharos-Out-Of-Date";
 
-    private static final Duration INTERVAL = Duration.ofMillis(500);
-
-    /**
-     * How long the leader or the database must be unavailable before callers are warned. This
-     * avoids warnings during short interruptions, such as an election.
-     */
-    private static final Duration REPORTED_AFTER = Duration.ofSeconds(2);
-
-    private final NodeRuntime runtime;
-    private final Supplier<WriteRefusals> refusals;
-    private volatile OptionalLong leaderLostNanos = OptionalLong.empty();
-    private volatile OptionalLong databaseLostNanos = OptionalLong.empty();
-
-    private volatile boolean hasHadLeader;
-    private volatile boolean hasHadDatabase;
-
-    public DataAge(NodeRuntime runtime, Supplier<WriteRefusals> refusals) {
-        this.runtime = runtime;
-        this.refusals = refusals;
-    }
-
-    /** Starts checking twice a second whether the leader and the database are available. */
-    public void start() {
-        sample();
-        runtime.every(INTERVAL, runtime.tasks(), this::sample);
-    }
-
-    private void sample() {
-        WriteRefusals now = refusals.get();
-        leaderLostNanos = lostSince(leaderLostNanos, now.cluster().isPresent());
-        if (now.cluster().isEmpty()) {
-            hasHadLeader = true;
-        }
-        databaseLostNanos = lostSince(databaseLostNanos, now.database().isPresent());
-        if (now.database().isEmpty()) {
-            hasHadDatabase = true;
-        }
-    }
-
-    private OptionalLong lostSince(OptionalLong before, boolean isLost) {
-        return isLost ? OptionalLong.of(before.orElseGet(runtime::nanos)) : OptionalLong.empty();
-    }
-
-    private Optional<Duration> age(OptionalLong lostNanos) {
-        if (lostNanos.isEmpty()) {
-            return Optional.empty();
-        }
-        Duration age = Duration.ofNanos(runtime.nanos() - lostNanos.getAsLong());
-        return age.compareTo(REPORTED_AFTER) < 0 ? Optional.empty() : Optional.of(age);
+    private static Optional<Duration> lag(Optional<Freshness> store) {
+        return store.filter(one -> !one.isCurrent()).map(Freshness::lag);
     }
 
     /** Returns how long this node has had no leader, or empty if it has a leader. */
     public Optional<Duration> withoutLeader() {
-        return age(leaderLostNanos);
+        return lag(log).filter(_ -> refusals.get().cluster().isPresent());
     }
 
     /** Returns how long the database has been unavailable, or empty if it is available. */
     public Optional<Duration> withoutDatabase() {
-        return age(databaseLostNanos);
+        return lag(database).filter(_ -> refusals.get().database().isPresent());
     }
 
     /**
@@ -95,7 +52,7 @@ public final class DataAge {
      * unknown how old the node's data is.
      */
     public boolean hasHadLeader() {
-        return hasHadLeader;
+        return log.filter(Freshness::wasConfirmed).isPresent();
     }
 
     /**
@@ -103,21 +60,32 @@ public final class DataAge {
      * not, it is unknown how old the node's configurations are.
      */
     public boolean hasHadDatabase() {
-        return hasHadDatabase;
+        return database.filter(Freshness::wasConfirmed).isPresent();
     }
 
     /**
-     * Wraps a route, so that its responses have the {@link #HEADER} while this node is cut off from
-     * the leader or the database.
+     * Wraps a route, so that its responses have the {@link #HEADER} while this node is not current.
+     *
+     * @param errors builds the response for "not found", which gets the header too
      */
-    public Route over(Route route) {
+    public Route over(Route route, ErrorResponder errors) {
         return route.servedBy(
                 call -> {
-                    boolean isTranslated = CodedErrors.isRequested(call);
-                    CompletionStage<HttpResponse> response = route.handler().serve(call);
-                    return leaderLostNanos.isEmpty() && databaseLostNanos.isEmpty()
-                            ? response
-                            : response.thenApply(one -> marked(one, isTranslated));
+                    if (lag(log).isEmpty() && lag(database).isEmpty()) {
+                        return route.handler().serve(call);
+                    }
+                    boolean isTranslated = call.wantsCodedErrors();
+                    return CompletableFuture.completedStage(call)
+                            .thenCompose(route.handler()::serve)
+                            .exceptionallyCompose(
+                                    failure ->
+                                            StageFailures.is(Fault.NotFound.class, failure)
+                                                    ? CompletableFuture.completedStage(
+                                                            errors.response(
+                                                                    call,
+                                                                    StageFailures.cause(failure)))
+                                                    : CompletableFuture.failedStage(failure))
+                            .thenApply(response -> marked(response, isTranslated));
                 });
     }
 
@@ -125,6 +93,9 @@ public final class DataAge {
         List<Phrase> sentences = new ArrayList<>();
         withoutLeader().map(this::describeNoLeader).ifPresent(sentences::add);
         withoutDatabase().map(this::describeNoDatabase).ifPresent(sentences::add);
+        if (sentences.isEmpty()) {
+            lag(log).or(() -> lag(database)).map(DataAge::describeLag).ifPresent(sentences::add);
+        }
         if (sentences.isEmpty()) {
             return response;
         }
@@ -149,9 +120,16 @@ public final class DataAge {
         return language.field(HEADER + "-");
     }
 
+    private static Phrase describeLag(Duration lag) {
+        return new Phrase(
+                        "This node has not been in sync for {seconds} s, so its data may be out of"
+                                + " date.")
+                .with("seconds", lag.toSeconds());
+    }
+
     private Phrase describeNoLeader(Duration age) {
         Phrase cause =
-                hasHadLeader
+                hasHadLeader()
                         ? new Phrase(
                                 "This node has had no leader for {seconds} s, so its data may be"
                                         + " out of date.")
@@ -165,7 +143,7 @@ public final class DataAge {
 
     private Phrase describeNoDatabase(Duration age) {
         Phrase text =
-                hasHadDatabase
+                hasHadDatabase()
                         ? new Phrase(
                                 "This node has been unable to use its database for {seconds} s, so"
                                         + " its configurations may be out of date.")

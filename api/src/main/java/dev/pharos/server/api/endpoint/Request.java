@@ -5,6 +5,7 @@ import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.Principal;
 import java.util.List;
 import java.util.Locale;
@@ -90,7 +91,8 @@ public final class Request {
      * and parameters, as in Nacos 2.5.1.
      */
     public Caller caller() {
-        return caller(call, api, call.principal());
+        Caller caller = caller(call, api, call.principal());
+        return call.wantsCodedErrors() ? caller.with(Deadline.OPERATOR) : caller;
     }
 
     /** Works like {@link #caller()}, for a call that has not reached its endpoint yet. */

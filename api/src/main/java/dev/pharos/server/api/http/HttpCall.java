@@ -39,6 +39,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Only one thread may use a call at a time.
  */
 public final class HttpCall {
+    /** The request header that asks for coded errors. Its value must be {@link #CODED_ERRORS}. */
+    public static final String ERRORS_HEADER = "Pharos-Errors";
+
+    public static final String CODED_ERRORS = "coded";
+
     private static final byte[] NOTHING = {};
     private static final Set<String> WITH_FORM = Set.of("POST", "PUT", "DELETE", "PATCH");
     private static final List<String> PROXY_HEADERS =
@@ -253,6 +258,14 @@ public final class HttpCall {
         } catch (SocketException _) {
             return false;
         }
+    }
+
+    /**
+     * Returns whether the caller wants coded errors and translations, as the command line and the
+     * console do.
+     */
+    public boolean wantsCodedErrors() {
+        return header(ERRORS_HEADER).filter(CODED_ERRORS::equals).isPresent();
     }
 
     /**

@@ -8,7 +8,6 @@ import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.api.response.CodedErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,12 +54,12 @@ public record ActuatorEndpoints(
     }
 
     private HttpResponse all(HttpCall call) {
-        return HttpResponse.of(200, TYPE, health.apply(call).all(CodedErrors.isRequested(call)));
+        return HttpResponse.of(200, TYPE, health.apply(call).all(call.wantsCodedErrors()));
     }
 
     private HttpResponse durable(HttpCall call) {
         NodeHealth now = health.apply(call);
-        return HttpResponse.of(now.durableCode(), TYPE, now.durable(CodedErrors.isRequested(call)));
+        return HttpResponse.of(now.durableCode(), TYPE, now.durable(call.wantsCodedErrors()));
     }
 
     private HttpResponse index(Request request) {

@@ -19,7 +19,6 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.NacosVersion;
 import dev.pharos.server.api.json.NodeJson;
 import dev.pharos.server.api.json.ResultCode;
-import dev.pharos.server.api.response.CodedErrors;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.api.response.ResultsV1;
 import dev.pharos.server.spi.NodeRuntime;
@@ -199,7 +198,7 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
                 cluster,
                 runtime.millis(),
                 request.api().generation() == 3 ? NacosVersion.V3 : NacosVersion.V2,
-                CodedErrors.isRequested(request.call()));
+                request.call().wantsCodedErrors());
     }
 
     private HttpResponse addresses() {

@@ -35,7 +35,7 @@ public enum ApiErrors implements ErrorResponder {
     private static final String PREFLIGHT_SECONDS = "18000";
     private static final String FAILED = "the server failed; its log says why";
 
-    static ApiErrors of(Api api) {
+    public static ApiErrors of(Api api) {
         return switch (api) {
             case NAMING_V1 -> NAMING_V1;
             case AUTH_V1 -> AUTH_V1;
@@ -60,7 +60,7 @@ public enum ApiErrors implements ErrorResponder {
                                     ? Results.refusal(500, ResultCode.SERVER_ERROR, FAILED)
                                     : HttpResponse.text(500, FAILED);
                 };
-        return CodedErrors.isRequested(call)
+        return call.wantsCodedErrors()
                 ? CodedErrors.add(plain, this == ENVELOPE, call, failure)
                 : plain;
     }

@@ -16,14 +16,10 @@ import dev.pharos.server.service.account.LoginService;
 
 /**
  * Adds the field {@code error} to an error response, if the request asks for it with {@link
- * #HEADER}. That field has the code of the fault, its values, and its whole message in each
- * language. All other callers get the response of Nacos' API unchanged.
+ * HttpCall#ERRORS_HEADER}. That field has the code of the fault, its values, and its whole message
+ * in each language. All other callers get the response of Nacos' API unchanged.
  */
 public final class CodedErrors {
-    /** The request header that asks for coded errors. Its value must be {@link #CODED}. */
-    public static final String HEADER = "Pharos-Errors";
-
-    public static final String CODED = "coded";
 
     /** The code of an error, and its values by their names. */
     private record Coded(String code, JsonObject values) {
@@ -41,11 +37,6 @@ public final class CodedErrors {
     }
 
     private CodedErrors() {}
-
-    /** Returns whether the caller wants coded errors, and translations on the routes of Nacos. */
-    public static boolean isRequested(HttpCall call) {
-        return call.header(HEADER).filter(CODED::equals).isPresent();
-    }
 
     /**
      * Adds the field to the response for a failure. A plain text first gets an envelope like that

@@ -20,7 +20,6 @@ import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.api.response.CodedErrors;
 import dev.pharos.server.api.transfer.ConfigTransfers.Selected;
 import dev.pharos.server.service.config.ConfigSearch;
 import dev.pharos.server.service.config.transfer.ConfigImportService.ImportPolicy;
@@ -208,6 +207,6 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
     }
 
     private static HttpResponse respond(Request request, TransferOutcome outcome) {
-        return outcome.response(CodedErrors.isRequested(request.call()));
+        return outcome.response(request.call().wantsCodedErrors());
     }
 }

@@ -6,10 +6,10 @@ import dev.pharos.core.model.Language;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.console.DataAge;
 import dev.pharos.server.api.http.Forms;
+import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.ResultCode;
-import dev.pharos.server.api.response.CodedErrors;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.tls.ClientTls;
@@ -437,7 +437,7 @@ public final class NodeClient {
         connection.setConnectTimeout(CONNECT_MILLIS);
         connection.setReadTimeout(READ_MILLIS);
         connection.setRequestMethod(method);
-        connection.setRequestProperty(CodedErrors.HEADER, CodedErrors.CODED);
+        connection.setRequestProperty(HttpCall.ERRORS_HEADER, HttpCall.CODED_ERRORS);
         if (!token.isEmpty()) {
             connection.setRequestProperty("Authorization", "Bearer " + token);
         }

@@ -28,14 +28,8 @@ sealed interface ClusterFormation {
         Finding finding();
     }
 
-    /**
-     * The node waits for other nodes. {@code isBrief} means that the wait will end soon without an
-     * operator's help.
-     */
-    record Waiting(Finding finding, boolean isBrief) implements Blocked {
-        Waiting(Finding finding) {
-            this(finding, false);
-        }
+    /** The node waits for other nodes. */
+    record Waiting(Finding finding) implements Blocked {
 
         /**
          * Returns a {@code Waiting} step that will end soon without an operator's help.
@@ -44,8 +38,7 @@ sealed interface ClusterFormation {
          */
         static Waiting briefly(Object step) {
             return new Waiting(
-                    FindingKind.LEADER_EXPECTED.at(ClusterFindings.CLUSTER).with("step", step),
-                    true);
+                    FindingKind.LEADER_EXPECTED.at(ClusterFindings.CLUSTER).with("step", step));
         }
     }
 

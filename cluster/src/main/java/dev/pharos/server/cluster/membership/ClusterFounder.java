@@ -106,7 +106,7 @@ final class ClusterFounder {
 
     private static void log(ClusterFormation now) {
         switch (now) {
-            case ClusterFormation.Waiting(Finding why, _) ->
+            case ClusterFormation.Waiting(Finding why) ->
                     LOG.info("waiting to form a cluster: {}; {}", why.cause(), why.remedy());
             case ClusterFormation.AwaitStability awaitStability ->
                     LOG.info("waiting to form a cluster: {}", awaitStability.finding().cause());

@@ -67,9 +67,7 @@ public record ClusterMaintenance(
     @Override
     public CompletionStage<NodeAddress> transferLeader(Optional<NodeAddress> to) {
         Cluster cluster = membership.view().now();
-        Node leader =
-                cluster.leader()
-                        .orElseThrow(() -> new FaultException(membership.noLeader().fault()));
+        Node leader = cluster.leader().orElseThrow(() -> new FaultException(membership.noLeader()));
         Node target = to.map(address -> find(cluster, address)).orElseGet(() -> successor(cluster));
         if (target.equals(leader)) {
             return CompletableFuture.completedStage(leader.address());

@@ -299,7 +299,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /** Returns why there is no leader, based on what this node knows. */
-    public NoLeaderReason noLeader() {
+    public Fault noLeader() {
         return currentStatus().noLeader();
     }
 
@@ -526,7 +526,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
      */
     ListPreview preview(Optional<String> text) {
         if (!voters().contains(self.id()) || removedReason.isPresent()) {
-            throw new FaultException(noLeader().fault());
+            throw new FaultException(noLeader());
         }
         SeedListReader reader = seedWatcher.reader();
         ClusterObservation observation = observe();

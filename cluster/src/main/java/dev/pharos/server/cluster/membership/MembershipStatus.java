@@ -31,17 +31,6 @@ public record MembershipStatus(
         ClusterStateFile.Content content,
         int portOffset,
         long nowMillis) {
-    /**
-     * How long a write waits for a leader when all members are reachable, for example after a
-     * leader transfer. In that case even a slow election will succeed.
-     */
-    static final long HANDOVER_MILLIS = 2_000;
-
-    /**
-     * How long a write waits while this node is being added to the cluster and copies all data. The
-     * time is shorter than the 3 s timeout of clients.
-     */
-    static final long ADDING_MILLIS = 2_500;
 
     private static final Phrase PLACE = ClusterFindings.CLUSTER;
     private static final Phrase SEEN_BY = new Phrase("as node {node} sees it, {cause}");
@@ -54,9 +43,8 @@ public record MembershipStatus(
      * The reason why there is no leader.
      *
      * @param finding the reason, as a warning for the operator
-     * @param holdMillis how long a write should wait for a leader
      */
-    record Explanation(Finding finding, long holdMillis) {
+    record Explanation(Finding finding) {
         /**
          * Returns why there is no leader, prefixed with the address of the answering node. Without
          * the address, a caller behind a proxy would not know which node has answered.
@@ -78,35 +66,31 @@ public record MembershipStatus(
         }
     }
 
-    NoLeaderReason noLeader() {
+    Fault noLeader() {
         Explanation reason = explainNoLeader();
         Phrase cause = reason.causeAt(observation.ownAddress());
-        return new NoLeaderReason(new Fault.NoLeader(cause, reason.advice()), reason.holdMillis());
+        return new Fault.NoLeader(cause, reason.advice());
     }
 
     Explanation explainNoLeader() {
         boolean isNone = content.stage() == Stage.NONE;
         boolean isVoter = observation.own().voters().contains(observation.self().id());
         return switch (formation) {
-            case ClusterFormation.Refuse no -> new Explanation(no.finding(), 0);
-            case ClusterFormation.Waiting waiting when isNone ->
-                    new Explanation(waiting.finding(), waiting.isBrief() ? ADDING_MILLIS : 0);
+            case ClusterFormation.Refuse no -> new Explanation(no.finding());
+            case ClusterFormation.Waiting waiting when isNone -> new Explanation(waiting.finding());
             case ClusterFormation.AwaitStability waiting when isNone ->
-                    new Explanation(waiting.finding(), 0);
+                    new Explanation(waiting.finding());
             case ClusterFormation.Found _ when isNone ->
-                    soon(ADDING_MILLIS, new Phrase("this node is founding the cluster"));
+                    soon(new Phrase("this node is founding the cluster"));
             case ClusterFormation.Join(String id) when isNone ->
-                    soon(
-                            ADDING_MILLIS,
-                            new Phrase("this node is joining the cluster {id}").with("id", id));
+                    soon(new Phrase("this node is joining the cluster {id}").with("id", id));
             case ClusterFormation.Blocked _, ClusterFormation.Found _, ClusterFormation.Join _ ->
                     isVoter ? ofMember() : ofNonVoter();
         };
     }
 
-    private static Explanation soon(long holdMillis, Phrase step) {
-        return new Explanation(
-                FindingKind.LEADER_EXPECTED.at(PLACE).with("step", step), holdMillis);
+    private static Explanation soon(Phrase step) {
+        return new Explanation(FindingKind.LEADER_EXPECTED.at(PLACE).with("step", step));
     }
 
     /**
@@ -117,9 +101,7 @@ public record MembershipStatus(
     private Explanation ofNonVoter() {
         boolean isStarting =
                 content.stage() == Stage.MEMBER && observation.own().voters().isEmpty();
-        return isStarting
-                ? soon(untilAdded(), new Phrase("this node is starting"))
-                : new Explanation(notAdded(), untilAdded());
+        return isStarting ? soon(new Phrase("this node is starting")) : new Explanation(notAdded());
     }
 
     private Finding notAdded() {
@@ -156,8 +138,7 @@ public record MembershipStatus(
                                     .at(PLACE)
                                     .with("missing", describe(missing))
                                     .with("count", count)
-                            : noMajority(missing, count),
-                    0);
+                            : noMajority(missing, count));
         }
         List<NodeId> unreachedLeaders = leaders();
         if (!unreachedLeaders.isEmpty()) {
@@ -165,8 +146,7 @@ public record MembershipStatus(
                     FindingKind.LEADER_UNREACHED
                             .at(PLACE)
                             .with("leader", describe(unreachedLeaders))
-                            .with("count", count),
-                    NoLeaderReason.ELECTION_MILLIS);
+                            .with("count", count));
         }
         List<NodeAddress> starting =
                 observation.seeds().stream()
@@ -179,11 +159,7 @@ public record MembershipStatus(
                         ? new Phrase("this node is waiting for {nodes} to start or respond")
                                 .with("nodes", Phrase.list(starting))
                         : ELECTION;
-        return soon(
-                missing.isEmpty() && starting.isEmpty()
-                        ? HANDOVER_MILLIS
-                        : NoLeaderReason.ELECTION_MILLIS,
-                Phrase.clauses(List.of(detailed(step, missing), count)));
+        return soon(Phrase.clauses(List.of(detailed(step, missing), count)));
     }
 
     private Finding noMajority(List<NodeId> missing, Phrase count) {
@@ -214,31 +190,6 @@ public record MembershipStatus(
                 : new Phrase(
                         "configurations, namespaces, persistent instances, settings of services"
                                 + " and accounts");
-    }
-
-    /**
-     * Returns how many milliseconds a write should wait for this node to be added to the cluster.
-     *
-     * <p>Only a leader can add a node, so the result is 0 if no leader is reachable. If this node
-     * is missing from the node lists of all members, it may never be added, so the wait is short.
-     */
-    private long untilAdded() {
-        List<NodeReport> members =
-                observation.seeds().stream()
-                        .filter(SeedStatus::reached)
-                        .filter(seed -> seed.cluster().equals(content.cluster()))
-                        .flatMap(seed -> seed.report().stream())
-                        .toList();
-        boolean isLed =
-                members.stream()
-                        .flatMap(report -> report.status().stream())
-                        .anyMatch(status -> status.role() == RaftRole.LEADER);
-        NodeAddress own = observation.ownAddress();
-        boolean isListed = members.stream().anyMatch(one -> one.seeds().find(own).isPresent());
-        if (!isLed) {
-            return 0;
-        }
-        return isListed ? ADDING_MILLIS : NoLeaderReason.ELECTION_MILLIS;
     }
 
     /**

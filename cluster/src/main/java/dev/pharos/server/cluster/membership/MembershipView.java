@@ -49,9 +49,7 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
         }
         nodes.sort(Comparator.comparing(Node::address));
         Optional<Fault> refusal =
-                observation.hasLeader()
-                        ? Optional.empty()
-                        : Optional.of(current.noLeader().fault());
+                observation.hasLeader() ? Optional.empty() : Optional.of(current.noLeader());
         return new Cluster(
                 observation.self().id(),
                 false,

@@ -207,7 +207,6 @@ final class CommandStateMachine extends StateMachineAdapter {
 
     @Override
     public void onLeaderStop(Status status) {
-        reportTimeout(status);
         log.leaderTracker.stepDown(String.valueOf(status.getErrorMsg()));
     }
 
@@ -218,23 +217,7 @@ final class CommandStateMachine extends StateMachineAdapter {
 
     @Override
     public void onStopFollowing(LeaderChangeContext change) {
-        reportTimeout(change.getStatus());
         log.leaderTracker.clearLeader(String.valueOf(change.getStatus().getErrorMsg()));
-    }
-
-    private void reportTimeout(Status status) {
-        if (isHeartbeatTimeout(status)) {
-            log.leaderTracker.timedOut();
-        }
-    }
-
-    /**
-     * Returns whether a leadership has ended because of late heartbeats. JRaft reports the same
-     * error code to the target of a leader transfer, so only the text tells the two cases apart.
-     */
-    static boolean isHeartbeatTimeout(Status status) {
-        return status.getRaftError() == RaftError.ERAFTTIMEDOUT
-                && !String.valueOf(status.getErrorMsg()).contains("begins to request_vote");
     }
 
     @Override

@@ -2,66 +2,34 @@ package dev.pharos.server.cluster.raft;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.member.LeaderTracker;
 import dev.pharos.server.cluster.raft.member.RaftMember;
 import dev.pharos.server.cluster.raft.proposal.ProposalResult;
 import dev.pharos.server.cluster.raft.rpc.PeerRaftTransport;
-import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Stops a leader from appending entries while fewer than a majority of the members are up to date.
- * A new entry could not be committed in that state, and its caller would hang. Thread-safe.
+ * A new entry could not be committed in that state, and its outcome would stay unknown.
+ * Thread-safe.
  */
-final class MajorityCheck {
-    private static final long NEVER = Long.MIN_VALUE;
-    private static final ProposalResult WAIT =
-            new ProposalResult(ProposalResult.Kind.NOT_LEADER, "");
-
-    private final NodeRuntime runtime;
-    private final NodeId self;
-    private final PeerNetwork network;
-    private final PeerRaftTransport transport;
-    private final LeaderTracker leaderTracker;
-    private volatile long firstHeldMillis = NEVER;
-
-    MajorityCheck(
-            NodeRuntime runtime,
-            NodeId self,
-            PeerNetwork network,
-            PeerRaftTransport transport,
-            LeaderTracker leaderTracker) {
-        this.runtime = runtime;
-        this.self = self;
-        this.network = network;
-        this.transport = transport;
-        this.leaderTracker = leaderTracker;
-        leaderTracker.onChange(() -> firstHeldMillis = NEVER);
-    }
-
+record MajorityCheck(
+        NodeId self,
+        PeerNetwork network,
+        PeerRaftTransport transport,
+        LeaderTracker leaderTracker) {
     /**
      * Returns empty if an entry may be appended now. Otherwise the result tells the sender to
-     * retry. If a member is still catching up after the usual duration of an election, the result
-     * refuses the entry instead.
+     * retry, and names the members that are behind.
      */
     Optional<ProposalResult> check(RaftMember member) {
         if (!member.isElected() || (leaderTracker.leads() && hasCurrentMajority())) {
-            firstHeldMillis = NEVER;
             return Optional.empty();
         }
-        long now = runtime.steadyMillis();
-        if (firstHeldMillis == NEVER) {
-            firstHeldMillis = now;
-        }
-        if (now - NoLeaderReason.ELECTION_MILLIS < firstHeldMillis) {
-            return Optional.of(WAIT);
-        }
-        return cause(member)
-                .map(cause -> new ProposalResult(ProposalResult.Kind.REFUSED, cause.english()))
-                .or(() -> Optional.of(WAIT));
+        String cause = cause(member).map(Phrase::english).orElse("");
+        return Optional.of(new ProposalResult(ProposalResult.Kind.NOT_LEADER, cause));
     }
 
     private boolean hasCurrentMajority() {

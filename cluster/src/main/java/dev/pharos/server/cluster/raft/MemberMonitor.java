@@ -2,13 +2,17 @@ package dev.pharos.server.cluster.raft;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.cluster.membership.NoLeaderReason;
+import dev.pharos.server.cluster.raft.member.LeaderTerm;
 import dev.pharos.server.cluster.raft.member.RaftMember;
-import dev.pharos.server.cluster.raft.rpc.LibraryNode;
+import dev.pharos.server.cluster.raft.rpc.HeartbeatBarriers;
 import dev.pharos.server.cluster.raft.rpc.PeerRaftTransport;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.MemberHealth;
+import dev.pharos.server.spi.log.Freshness;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -22,14 +26,8 @@ final class MemberMonitor implements MemberHealth {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
-    /** How long a normal election may take, as a number of sampling intervals. */
-    private static final int ELECTION_SAMPLES = 4;
-
-    /**
-     * A gap of this length between two samples means that the process or the Raft library was
-     * paused.
-     */
-    private static final long GAP_MILLIS = 4_000;
+    /** The number of samples in {@link Freshness#LAG_MAX}. */
+    private static final long PENDING_MAX = Freshness.LAG_MAX.dividedBy(INTERVAL);
 
     private static final Phrase OTHER_NODE =
             new Phrase("try again in a moment, or use another node");
@@ -39,11 +37,13 @@ final class MemberMonitor implements MemberHealth {
     private final PeerRaftTransport transport;
     private final RaftLog log;
     private final SlowDiskDetector disk = new SlowDiskDetector();
-    private final LagDetector progress = new LagDetector();
     private final AtomicBoolean isConfirming = new AtomicBoolean();
-    private int leaderlessSamples;
-    private volatile long sampledMillis = Long.MAX_VALUE;
-    private volatile boolean isUnconfirmed;
+
+    /** The barriers from heartbeats whose entries this member has not applied yet, oldest first. */
+    private final Deque<HeartbeatBarriers.Barrier> pending = new ArrayDeque<>();
+
+    private volatile long startedMillis = Long.MAX_VALUE;
+    private boolean wasOutdated;
 
     MemberMonitor(RaftLog log, String name, PeerRaftTransport transport) {
         this.runtime = log.runtime;
@@ -54,54 +54,73 @@ final class MemberMonitor implements MemberHealth {
 
     /** Starts to take samples, and continues until the log is stopped. */
     void start(RaftMember member) {
-        log.leaderTracker.onChange(this::confirm);
+        startedMillis = runtime.steadyMillis();
+        log.leaderTracker.onChange(this::confirmIfOverdue);
         runtime.tasks().execute(() -> sample(member));
     }
 
     private void sample(RaftMember member) {
         log.diskGuard.checkSpace();
         disk.sample(log.writes.latest());
-        boolean lagged = progress.isLagging();
-        LibraryNode.Progress now = member.lastProgress();
-        progress.sample(now.applied(), Math.max(now.committed(), transport.leaderCommitted()));
-        if (lagged != progress.isLagging()) {
-            String state = lagged ? "has caught up with the log" : "is lagging behind the Raft log";
-            LOG.info("this node {} applied={}", state, progress.applied());
+        log.leaderTracker
+                .leader()
+                .filter(one -> one.id().equals(log.self))
+                .ifPresent(own -> lead(member, own));
+        followBarriers(member.lastProgress().applied());
+        confirmIfOverdue();
+        log.proposals.check();
+        if (wasOutdated != outdatedReason().isPresent()) {
+            wasOutdated = !wasOutdated;
+            String state =
+                    wasOutdated ? "is lagging behind the Raft log" : "has caught up with the log";
+            LOG.info("this node {} applied={}", state, log.lastAppliedIndex());
         }
-        // Treat a silent leader as no leader. Raft may notice the silence too late, because its
-        // election timeout grows after late heartbeats.
-        boolean hasLeader = log.leaderTracker.leaderIn(member.term()).isPresent();
-        leaderlessSamples = hasLeader && leadsOrHearsLeader() ? 0 : leaderlessSamples + 1;
-        if (leaderlessSamples >= ELECTION_SAMPLES || hasStoodStill()) {
-            isUnconfirmed = true;
-        }
-        sampledMillis = runtime.steadyMillis();
-        confirm();
         if (!log.availability.isEnded()) {
             runtime.afterAbout(INTERVAL, runtime.tasks(), () -> sample(member));
         }
     }
 
-    private boolean hasStoodStill() {
-        return runtime.steadyMillis() - GAP_MILLIS > sampledMillis;
+    private void lead(RaftMember member, LeaderTerm own) {
+        transport
+                .barriers()
+                .lead(
+                        own.id(),
+                        own.term(),
+                        List.of(log.leaderTracker.members(), log.group().members()),
+                        () ->
+                                Math.max(
+                                        member.lastProgress().committed(),
+                                        transport.leaderCommitted()));
+    }
+
+    /** Confirms the barriers from heartbeats whose entries this member has applied. */
+    private void followBarriers(long appliedIndex) {
+        transport
+                .barriers()
+                .latest()
+                .ifPresent(
+                        latest -> {
+                            log.progress.majority().confirm(latest.startMillis());
+                            if (pending.size() == PENDING_MAX) {
+                                pending.removeLast();
+                            }
+                            pending.addLast(latest);
+                        });
+        while (!pending.isEmpty() && pending.getFirst().index() <= appliedIndex) {
+            long startMillis = pending.removeFirst().startMillis();
+            var _ = log.backlog.allApplied().thenRun(() -> freshness().confirm(startMillis));
+        }
     }
 
     /**
-     * Uses a read barrier to confirm that this member is up to date. A message from the leader is
-     * not enough proof: if this process was paused, the message may be old.
+     * Starts an extra barrier if the heartbeats have brought none lately. That happens after a
+     * start, a pause or an election, and under a leader of release 0.5.0.
      */
-    private void confirm() {
-        boolean canAsk = log.leaderTracker.leader().isPresent() && leadsOrHearsLeader();
-        if (isUnconfirmed && canAsk && isConfirming.compareAndSet(false, true)) {
-            var _ =
-                    log.barrier()
-                            .whenComplete(
-                                    (_, failure) -> {
-                                        if (failure == null) {
-                                            isUnconfirmed = false;
-                                        }
-                                        isConfirming.set(false);
-                                    });
+    private void confirmIfOverdue() {
+        if (log.progress.majority().isOverdue()
+                && log.leaderTracker.reachableLeader().isPresent()
+                && isConfirming.compareAndSet(false, true)) {
+            var _ = log.barrier().whenComplete((_, _) -> isConfirming.set(false));
         }
     }
 
@@ -129,67 +148,30 @@ final class MemberMonitor implements MemberHealth {
     }
 
     @Override
-    public Optional<Fault> lag() {
-        Fault refusal = log.availability.refusal();
-        if (refusal != null && transport.leaderCommitted() > progress.applied()) {
-            return Optional.of(refusal);
-        }
-        // Report lag only while there is a leader. Lag makes reads of unknown services fail, but
-        // service discovery must keep working without a leader.
-        return hangingDisk().or(() -> catchUp().filter(_ -> leadsOrHearsLeader()));
-    }
-
-    /**
-     * Returns why this member must refuse a write: its disk hangs, or it lags behind the leader.
-     *
-     * <p>Lag is ignored while there is no leader, so that the write fails with the more helpful "no
-     * leader" error.
-     */
-    Optional<Fault> lagBehindLeader() {
-        return hangingDisk().or(() -> catchUp().filter(_ -> hearsLeader()));
-    }
-
-    /**
-     * Returns a disk error if this member has lost contact with the leader and a disk write hangs.
-     * The disk is then the real problem: a member must save the new Raft term to disk before it can
-     * follow a new leader.
-     */
-    private Optional<Fault> hangingDisk() {
-        return isUnconfirmed && disk.isHanging() ? diskTrouble() : Optional.empty();
-    }
-
-    private Optional<Fault> catchUp() {
-        if (!progress.isLagging()) {
-            return Optional.empty();
-        }
-        Phrase cause = new Phrase("node {name} is catching up with the cluster").with("name", name);
-        return diskTrouble().or(() -> Optional.of(new Fault.Unavailable(cause, OTHER_NODE)));
-    }
-
-    private boolean leadsOrHearsLeader() {
-        return log.leaderTracker.leads() || hearsLeader();
-    }
-
-    /**
-     * Returns whether a leader has sent a message recently. The limit is at least two heartbeat
-     * intervals, which depend on the configured election timeout.
-     */
-    private boolean hearsLeader() {
-        long timeoutMillis = log.settings.member().electionTimeout().toMillis();
-        long heartbeatMillis = timeoutMillis / RaftMember.HEARTBEATS;
-        long silentMillis = runtime.steadyMillis() - transport.heardMillis();
-        return silentMillis < Math.max(NoLeaderReason.ELECTION_MILLIS, 2 * heartbeatMillis);
+    public Freshness freshness() {
+        return log.progress.applied();
     }
 
     @Override
-    public Optional<Fault> isolation() {
-        if (!isUnconfirmed && !hasStoodStill()) {
-            return catchUp();
+    public Optional<Fault> outdatedReason() {
+        boolean isStarting = runtime.steadyMillis() - STARTING.toMillis() < startedMillis;
+        return freshness().isCurrent() || isStarting ? Optional.empty() : Optional.of(lagCause());
+    }
+
+    /** Explains why the barriers of this member do not succeed in time. */
+    Fault lagCause() {
+        Phrase cause;
+        if (log.leaderTracker.reachableLeader().isEmpty()) {
+            cause = new Phrase("node {name} has no leader, so its data may be out of date");
+        } else if (freshness().wasConfirmed() && log.progress.isMajoritySilent()) {
+            cause =
+                    new Phrase(
+                            "node {name} has had no recent contact with a majority of the nodes, so its"
+                                    + " data may be out of date");
+        } else {
+            cause = new Phrase("node {name} is catching up with the cluster");
         }
-        Phrase cause =
-                new Phrase(
-                        "node {name} has lost contact with the leader, so its data may be out of"
-                                + " date");
-        return Optional.of(new Fault.Unavailable(cause.with("name", name), OTHER_NODE));
+        return diskTrouble()
+                .orElseGet(() -> new Fault.Unavailable(cause.with("name", name), OTHER_NODE));
     }
 }

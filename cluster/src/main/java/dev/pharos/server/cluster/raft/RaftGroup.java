@@ -185,7 +185,7 @@ record RaftGroup(
         Optional<NodeId> leader = leaderTracker.leaderIn(term).map(LeaderTerm::id);
         long now = runtime.steadyMillis();
         long heard = Math.max(transport.heardMillis(), leaderTracker.lastLedMillis());
-        Duration heartbeat = settings.electionTimeout().dividedBy(RaftMember.HEARTBEATS);
+        Duration heartbeat = settings.heartbeatInterval();
         return new RaftStatus(
                 role(leader, now - heard),
                 term,
@@ -210,7 +210,7 @@ record RaftGroup(
         if (!votes) {
             return RaftRole.NONE;
         }
-        boolean silent = silentMillis > settings.electionTimeout().toMillis();
+        boolean silent = silentMillis > 2 * settings.heartbeatInterval().toMillis();
         return silent ? RaftRole.CANDIDATE : RaftRole.FOLLOWER;
     }
 

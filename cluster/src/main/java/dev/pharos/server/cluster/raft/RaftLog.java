@@ -12,13 +12,13 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.membership.ConsensusGroup;
-import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.DiskSpaceGuard.WatchedFolder;
 import dev.pharos.server.cluster.raft.member.ClusterAccess;
 import dev.pharos.server.cluster.raft.member.ElectionTimeout;
 import dev.pharos.server.cluster.raft.member.LeaderTerm;
 import dev.pharos.server.cluster.raft.member.LeaderTracker;
 import dev.pharos.server.cluster.raft.member.RaftMember;
+import dev.pharos.server.cluster.raft.proposal.LogProgress;
 import dev.pharos.server.cluster.raft.proposal.Proposal;
 import dev.pharos.server.cluster.raft.proposal.ProposalBatch;
 import dev.pharos.server.cluster.raft.proposal.ProposalForwarder;
@@ -38,6 +38,7 @@ import dev.pharos.server.cluster.raft.storage.VoteStorage;
 import dev.pharos.server.metrics.Histogram;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.WriteTimer;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.StageFailures;
@@ -89,7 +90,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     private final Executor loop;
     final ApplyBacklog backlog = new ApplyBacklog();
     final WriteAvailability availability;
-    private final NodeId self;
+    final NodeId self;
+    final LogProgress progress;
     final LeaderTracker leaderTracker;
     private final ReadIndexBarrier readBarrier;
     final SnapshotScheduler snapshots;
@@ -101,7 +103,6 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     private final Optional<MemberMonitor> monitor;
     private final LogStorage storage;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
-    private final CompletableFuture<Void> firstBarrier = new CompletableFuture<>();
     private final RaftMember.Dependencies memberDependencies;
     private volatile @Nullable RaftMember member;
 
@@ -141,9 +142,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         this.availability = name.map(WriteAvailability::new).orElseGet(WriteAvailability::new);
         this.leaderTracker =
                 new LeaderTracker(runtime, self, dependencies.cluster().map(this::withCatchUp));
-        this.readBarrier =
-                new ReadIndexBarrier(
-                        runtime, settings.timeout(), availability, leaderTracker, this::member);
+        this.progress = new LogProgress(runtime, settings.timeout(), leaderTracker, this::lagCause);
+        this.readBarrier = new ReadIndexBarrier(runtime, availability, progress, this::readIndex);
         this.snapshots =
                 new SnapshotScheduler(runtime, dependencies.snapshotSource(), settings.snapshots());
         this.clusterParts = dependencies.cluster().map(this::createClusterParts);
@@ -152,11 +152,11 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                         runtime,
                         settings.limits(clusterParts.isPresent()),
                         availability,
-                        leaderTracker,
+                        progress,
                         readBarrier,
                         this::send,
                         dependencies.meter().batches());
-        leaderTracker.onChange(proposals::run);
+        leaderTracker.onChange(this::onLeaderChange);
         Path home = settings.member().folder();
         this.diskGuard =
                 new DiskSpaceGuard(
@@ -190,28 +190,50 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         Runnable replay = () -> stateMachine.replay(storage);
         this.memberDependencies =
                 new RaftMember.Dependencies(
-                        stateMachine, replay, storage, folder, transport, votes);
+                        stateMachine,
+                        replay,
+                        storage,
+                        folder,
+                        transport,
+                        votes,
+                        createElectionTimeout(dependencies));
+    }
+
+    private ElectionTimeout createElectionTimeout(Dependencies dependencies) {
+        var timeout =
+                new ElectionTimeout(
+                        runtime,
+                        leaderTracker,
+                        settings.member(),
+                        interval -> member().ifPresent(own -> own.checkLeaderEvery(interval)));
+        dependencies.cluster().ifPresent(all -> all.network().addListener(timeout));
+        return timeout;
+    }
+
+    private void onLeaderChange() {
+        if (leaderTracker.leader().isPresent()) {
+            expectRecovery();
+            readBarrier.retry();
+        }
+    }
+
+    /**
+     * Lets requests wait again, because a new leader or a returning node may soon end the outage.
+     */
+    private void expectRecovery() {
+        progress.rule().setOutage(false);
+        proposals.check();
     }
 
     private ClusterParts createClusterParts(ClusterAccess cluster) {
         PeerRaftTransport transport = new PeerRaftTransport(runtime, cluster.network());
-        Duration timeout = settings.member().electionTimeout();
-        ElectionTimeout electionTimeout =
-                new ElectionTimeout(
-                        runtime,
-                        leaderTracker,
-                        timeout,
-                        adjusted -> member().ifPresent(now -> now.expectLeader(adjusted)));
-        cluster.network().addListener(electionTimeout);
-        leaderTracker.onChange(electionTimeout::onLeaderChange);
-        leaderTracker.onMissed(electionTimeout::onMissedLeader);
         RaftGroup group = new RaftGroup(runtime, settings.member(), leaderTracker, transport, this);
         leaderTracker.onEnd(group::onLeadershipEnd);
         return new ClusterParts(
                 new ProposalForwarder(runtime, cluster.network(), this::proposeForwarded, subjects),
                 transport,
                 group,
-                new MajorityCheck(runtime, self, cluster.network(), transport, leaderTracker));
+                new MajorityCheck(self, cluster.network(), transport, leaderTracker));
     }
 
     /**
@@ -222,10 +244,9 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         return new ClusterAccess(cluster.network(), () -> catchUp().orElseGet(cluster.noLeader()));
     }
 
-    private Optional<NoLeaderReason> catchUp() {
+    private Optional<Fault> catchUp() {
         return member().flatMap(own -> clusterParts.flatMap(all -> all.majority().cause(own)))
-                .map(cause -> new Fault.Unavailable(cause, new Phrase("try again in a moment")))
-                .map(fault -> new NoLeaderReason(fault, NoLeaderReason.ELECTION_MILLIS));
+                .map(cause -> new Fault.Unavailable(cause, new Phrase("try again in a moment")));
     }
 
     /**
@@ -239,7 +260,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             throws IOException {
         RaftLog log = new RaftLog(runtime, settings, dependencies);
         if (log.clusterParts.isPresent()) {
-            log.clusterParts.get().forwarder().serve(log.proposals::run);
+            log.clusterParts.get().forwarder().serve(log::expectRecovery);
         } else {
             log.begin(settings.member().founders());
             log.awaitReady();
@@ -304,8 +325,18 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         return Optional.ofNullable(availability.refusal()).or(this::lagBehindLeader);
     }
 
-    private Optional<Fault> lagBehindLeader() {
-        return monitor.flatMap(MemberMonitor::lagBehindLeader);
+    /** Returns why this node is not current, unless the only cause is a missing leader. */
+    public Optional<Fault> lagBehindLeader() {
+        return monitor.flatMap(MemberMonitor::outdatedReason)
+                .filter(
+                        _ ->
+                                leaderTracker.reachableLeader().isPresent()
+                                        || health().diskTrouble().isPresent());
+    }
+
+    /** Explains why the barriers of this node do not succeed in time. */
+    public Fault lagCause() {
+        return monitor.map(MemberMonitor::lagCause).orElseGet(leaderTracker::noLeader);
     }
 
     /**
@@ -364,30 +395,28 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     @Override
-    public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
-        Proposal<O> proposal = new Proposal<>(command, subjects);
+    public <O extends Outcome> CompletionStage<O> append(Command<O> command, Deadline deadline) {
+        Proposal<O> proposal = new Proposal<>(command, subjects, progress.rule().begin(deadline));
         diskGuard.checkSpace();
-        // Refuse the command if this node lags behind the leader. The caller would otherwise have
-        // to wait until this node has caught up, which would take too long.
-        lagBehindLeader().ifPresentOrElse(proposal::refuse, () -> proposals.add(proposal));
+        proposals.add(proposal);
         return proposal.reply();
     }
 
-    /** Waits for a read barrier, and then until all commands before the barrier are applied. */
     @Override
-    public CompletionStage<Void> barrier() {
-        return readBarrier
-                .await()
-                .thenCompose(_ -> backlog.allApplied())
-                .thenRun(() -> firstBarrier.complete(null));
+    public CompletionStage<Void> barrier(Deadline deadline) {
+        return readBarrier.await(deadline);
     }
 
     /**
-     * Returns a stage that completes when the first read barrier since startup has succeeded. This
-     * node has then caught up with the cluster.
+     * Asks for the leader's commit index once. The result is true as soon as this node has applied
+     * the entries up to that index.
      */
-    public CompletionStage<Void> firstBarrier() {
-        return firstBarrier;
+    private CompletionStage<Boolean> readIndex() {
+        CompletableFuture<Boolean> read = new CompletableFuture<>();
+        member().ifPresentOrElse(
+                        own -> own.readIndex(status -> read.complete(status.isOk())),
+                        () -> read.complete(false));
+        return read.thenCompose(isOk -> isOk ? backlog.allApplied().thenApply(_ -> true) : read);
     }
 
     /**
@@ -396,7 +425,9 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      */
     @Override
     public CompletionStage<Backup> take() {
-        return barrier().thenCompose(_ -> snapshots.now()).thenApply(_ -> newest());
+        return barrier(Deadline.OPERATOR)
+                .thenCompose(_ -> snapshots.now())
+                .thenApply(_ -> newest());
     }
 
     @Override
@@ -535,6 +566,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         boolean first = availability.end(reason);
         ready.completeExceptionally(new FaultException(reason));
         proposals.run();
+        readBarrier.check();
         return first;
     }
 

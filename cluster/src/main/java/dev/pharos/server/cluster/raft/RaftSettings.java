@@ -9,7 +9,7 @@ import java.time.Duration;
  * The settings of the replicated log.
  *
  * @param queueLimits the limits for commands that are waiting to be written
- * @param timeout the time after which a caller is told that the outcome of its command is unknown
+ * @param timeout the longest time that a command waits for its outcome
  */
 public record RaftSettings(
         RaftMemberSettings member,
@@ -28,7 +28,7 @@ public record RaftSettings(
      */
     ProposalQueue.Limits limits(boolean shared) {
         int size = shared ? SHARED_COMMAND_MAX : Integer.MAX_VALUE;
-        return new ProposalQueue.Limits(queueLimits.commands, queueLimits.bytes, size, timeout);
+        return new ProposalQueue.Limits(queueLimits.commands, queueLimits.bytes, size);
     }
 
     /** The maximum number of waiting commands, and their maximum total size in bytes. */

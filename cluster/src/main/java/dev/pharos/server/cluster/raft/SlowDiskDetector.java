@@ -23,7 +23,7 @@ public final class SlowDiskDetector {
     /** After this many samples without any write, the disk no longer counts as slow. */
     static final int IDLE_SAMPLES = 240;
 
-    private volatile WriteTimer.Write last = new WriteTimer.Write(0, Duration.ZERO, true);
+    private WriteTimer.Write last = new WriteTimer.Write(0, Duration.ZERO, true);
     private int slowSamples;
     private int idleSamples;
     private volatile Optional<Duration> slowWrite = Optional.empty();
@@ -53,12 +53,5 @@ public final class SlowDiskDetector {
     /** If the disk is slow, returns the duration of the slow write that triggered the detection. */
     public Optional<Duration> slowWrite() {
         return slowWrite;
-    }
-
-    /**
-     * Returns whether the disk is slow and its latest write was still running at the last sample.
-     */
-    boolean isHanging() {
-        return slowWrite.isPresent() && !last.hasEnded();
     }
 }

@@ -98,7 +98,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        connectedNanos = peerContext.runtime().nanos();
+        connectedNanos = peerContext.runtime().awakeNanos();
         heardNanos = connectedNanos;
         nextDropLogNanos = connectedNanos;
         check();
@@ -106,7 +106,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, PeerFrame frame) {
-        heardNanos = peerContext.runtime().nanos();
+        heardNanos = peerContext.runtime().awakeNanos();
         switch (frame.kind()) {
             case HELLO -> handleHello(frame.fields());
             case PROOF -> handleProof(context, frame.fields());
@@ -273,7 +273,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         if (!channel.isActive()) {
             return;
         }
-        long now = peerContext.runtime().nanos();
+        long now = peerContext.runtime().awakeNanos();
         long quietNanos = now - heardNanos;
         Duration silence = peerContext.settings().timeout();
         if (from == null && now - connectedNanos >= silence.toNanos()) {

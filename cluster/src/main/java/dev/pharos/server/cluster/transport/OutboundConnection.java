@@ -72,8 +72,8 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        heardNanos = peerContext.runtime().nanos();
-        pingedNanos = heardNanos;
+        heardNanos = peerContext.runtime().awakeNanos();
+        pingedNanos = peerContext.runtime().nanos();
         send(
                 PeerFrame.of(
                         PeerFrame.Kind.HELLO,
@@ -87,7 +87,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, PeerFrame frame) {
-        heardNanos = peerContext.runtime().nanos();
+        heardNanos = peerContext.runtime().awakeNanos();
         switch (frame.kind()) {
             case WELCOME -> handleWelcome(frame.fields());
             case ACCEPT -> handleAccept(context);
@@ -174,7 +174,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             return;
         }
         pending.expire();
-        long quietNanos = peerContext.runtime().nanos() - heardNanos;
+        long quietNanos = peerContext.runtime().awakeNanos() - heardNanos;
         if (quietNanos > peerContext.settings().timeout().toNanos()) {
             long millis = peerContext.settings().timeout().toMillis();
             end(new PeerProblem(Kind.SILENT, "it has been silent for more than " + millis + " ms"));

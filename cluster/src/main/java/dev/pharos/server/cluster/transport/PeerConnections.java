@@ -225,6 +225,14 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
     }
 
     @Override
+    public int stoppedPeers() {
+        return (int)
+                status().stream()
+                        .filter(one -> one.problem().kind() == PeerProblem.Kind.REFUSED)
+                        .count();
+    }
+
+    @Override
     public String nameOf(NodeId node) {
         return Stream.concat(
                         Stream.of(self), status().stream().flatMap(one -> one.handshake().stream()))

@@ -39,7 +39,7 @@ final class PendingCalls {
                     WAITING_MAX + " requests to that node are still waiting for an answer");
         }
         long call = last.incrementAndGet();
-        waiting.put(call, new Call(reply, timeout, runtime.nanos() + timeout.toNanos()));
+        waiting.put(call, new Call(reply, timeout, runtime.awakeNanos() + timeout.toNanos()));
         if (ended) {
             end();
         }
@@ -61,7 +61,7 @@ final class PendingCalls {
 
     /** Fails the calls that have timed out. */
     void expire() {
-        long now = runtime.nanos();
+        long now = runtime.awakeNanos();
         for (Map.Entry<Long, Call> entry : List.copyOf(waiting.entrySet())) {
             Call call = entry.getValue();
             if (now - call.dueNanos() >= 0 && waiting.remove(entry.getKey(), call)) {

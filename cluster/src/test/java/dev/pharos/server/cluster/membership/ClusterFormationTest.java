@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeReport;
@@ -115,48 +116,15 @@ final class ClusterFormationTest {
     }
 
     @Test
-    void holdsWritesOnlyIfALeaderIsExpectedSoon() {
-        ClusterObservation observation = clusterObservation("b", empty(), other("a", empty()));
-        assertThat(leaderless(observation, ClusterFormation.decide(observation)).holdMillis())
-                .as("a founds")
-                .isEqualTo(MembershipStatus.ADDING_MILLIS);
-        assertThat(leaderless(observation, new ClusterFormation.Join("c1")).holdMillis())
-                .isEqualTo(MembershipStatus.ADDING_MILLIS);
-        SeedStatus nobody =
-                new SeedStatus(
-                        entry(2),
-                        Optional.empty(),
-                        false,
-                        0,
-                        new PeerProblem(PeerProblem.Kind.FAILED, "nobody listens"),
-                        Optional.empty());
-        ClusterObservation missing = clusterObservation("b", empty(), nobody);
-        assertThat(leaderless(missing, ClusterFormation.decide(missing)).holdMillis()).isZero();
-
+    void tellsThatAJoiningNodeWaitsToBeAdded() {
         ClusterStateFile.Content joining =
                 ClusterStateFile.Content.BLANK.in(ClusterStateFile.Stage.JOINING, "c1");
         for (RaftRole role : List.of(RaftRole.LEADER, RaftRole.CANDIDATE)) {
             ClusterObservation waiting = clusterObservation("b", empty(), other("a", member(role)));
-            NoLeaderReason now =
-                    status(waiting, new ClusterFormation.Join("c1"), joining).noLeader();
-            assertThat(now.holdMillis())
-                    .isEqualTo(role == RaftRole.LEADER ? MembershipStatus.ADDING_MILLIS : 0);
-            assertThat(now.fault().message()).contains("is waiting to be added to the cluster c1");
-        }
-    }
+            Fault now = status(waiting, new ClusterFormation.Join("c1"), joining).noLeader();
 
-    @Test
-    void holdsWritesBrieflyIfNoMemberListsThisNode() {
-        SeedNodes others = SeedNodes.parse("10.0.0.2 10.0.0.3", "test", 8848);
-        ClusterStateFile.Content joining =
-                ClusterStateFile.Content.BLANK.in(ClusterStateFile.Stage.JOINING, "c1");
-        ClusterObservation waiting =
-                clusterObservation("b", empty(), other("a", member(RaftRole.LEADER, others)));
-        assertThat(
-                        status(waiting, new ClusterFormation.Join("c1"), joining)
-                                .noLeader()
-                                .holdMillis())
-                .isEqualTo(NoLeaderReason.ELECTION_MILLIS);
+            assertThat(now.message()).contains("is waiting to be added to the cluster c1");
+        }
     }
 
     @Test
@@ -166,10 +134,9 @@ final class ClusterFormationTest {
         ClusterObservation starting =
                 clusterObservation("b", filled(), other("a", member(RaftRole.CANDIDATE)));
 
-        NoLeaderReason reason =
-                status(starting, new ClusterFormation.Join("c1"), content).noLeader();
+        Fault reason = status(starting, new ClusterFormation.Join("c1"), content).noLeader();
 
-        assertThat(reason.fault().message()).startsWith(SEEN + "this node is starting");
+        assertThat(reason.message()).startsWith(SEEN + "this node is starting");
     }
 
     @Test
@@ -193,7 +160,6 @@ final class ClusterFormationTest {
         assertThat(
                         status(observation, new ClusterFormation.Join("c1"), content)
                                 .noLeader()
-                                .fault()
                                 .message())
                 .startsWith(
                         SEEN
@@ -215,7 +181,6 @@ final class ClusterFormationTest {
                                         new ClusterFormation.Join("c1"),
                                         content)
                                 .noLeader()
-                                .fault()
                                 .message();
 
         assertThat(reason.apply(filled()))
@@ -286,10 +251,7 @@ final class ClusterFormationTest {
                         .in(ClusterStateFile.Stage.MEMBER, "c1")
                         .with(new TreeMap<>(Map.of(new NodeId("a"), entry(2).address())));
         ClusterObservation observation = clusterObservation("b", own, other("new", empty()));
-        return status(observation, new ClusterFormation.Join("c1"), content)
-                .noLeader()
-                .fault()
-                .message();
+        return status(observation, new ClusterFormation.Join("c1"), content).noLeader().message();
     }
 
     private static NodeReport member(RaftRole role) {
@@ -322,11 +284,10 @@ final class ClusterFormationTest {
     }
 
     private static String refusal(ClusterObservation observation, ClusterFormation formation) {
-        return leaderless(observation, formation).fault().message();
+        return leaderless(observation, formation).message();
     }
 
-    private static NoLeaderReason leaderless(
-            ClusterObservation observation, ClusterFormation formation) {
+    private static Fault leaderless(ClusterObservation observation, ClusterFormation formation) {
         return status(observation, formation, ClusterStateFile.Content.BLANK).noLeader();
     }
 

@@ -62,7 +62,7 @@ public final class TestCluster implements AutoCloseable {
             FakeGroup group,
             ClusterStateFile stateFile) {
         String refusal() {
-            return membership.noLeader().fault().message();
+            return membership.noLeader().message();
         }
 
         List<NodeId> voters() {

@@ -14,6 +14,7 @@ import dev.pharos.server.cluster.report.StoreMark;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.spi.cluster.MemberHealth;
 import dev.pharos.server.spi.cluster.RaftControl;
+import dev.pharos.server.spi.log.Freshness;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,12 +77,12 @@ final class TroubleHandlerTest {
         }
 
         @Override
-        public Optional<Fault> lag() {
-            return Optional.empty();
+        public Freshness freshness() {
+            throw new UnsupportedOperationException();
         }
 
         @Override
-        public Optional<Fault> isolation() {
+        public Optional<Fault> outdatedReason() {
             return Optional.empty();
         }
 

@@ -33,24 +33,39 @@ final class MemberMonitorTest {
     }
 
     @Test
+    void heartbeatsCarryBarriersToAllMembers() {
+        for (ThreeMembersInProcess.RunningMember member : group.running()) {
+            long since = member.runtime().steadyMillis();
+            await().until(
+                            () ->
+                                    ((RaftGroup) member.log().group())
+                                            .transport()
+                                            .barriers()
+                                            .latest()
+                                            .filter(one -> one.startMillis() > since)
+                                            .isPresent());
+        }
+    }
+
+    @Test
     void laggingFollowerStaysOutOfDateWhenItsLeaderFallsSilent() throws Exception {
         ThreeMembersInProcess.RunningMember leader = group.member(group.leader());
         ThreeMembersInProcess.RunningMember follower = group.member(group.follower());
         MemberHealth health = follower.log().health();
-        await().until(() -> health.isolation().isEmpty());
+        await().until(() -> health.freshness().isCurrent());
         CompletableFuture<Void> stall = follower.recordingState().stall();
         try {
             answer(leader.log().append(remove("stalls")));
             answer(leader.log().append(remove("missed")));
-            await().until(() -> health.lag().isPresent());
+            await().until(() -> follower.log().lagBehindLeader().isPresent());
             group.hub().isolate(follower.id());
-            await().until(() -> health.lag().isEmpty());
-            assertThat(health.isolation()).isPresent();
+            await().until(() -> follower.log().lagBehindLeader().isEmpty());
+            assertThat(health.outdatedReason()).isPresent();
         } finally {
             stall.complete(null);
         }
         group.hub().heal();
-        await().until(() -> health.isolation().isEmpty());
+        await().until(() -> health.freshness().isCurrent());
         assertThat(follower.recordingState().applied()).contains("missed");
     }
 
@@ -58,11 +73,11 @@ final class MemberMonitorTest {
     void followerNoticesASilentLeaderBeforeARaisedElectionTimeoutEnds() {
         ThreeMembersInProcess.RunningMember follower = group.member(group.follower());
         MemberHealth health = follower.log().health();
-        follower.log().member().orElseThrow().expectLeader(Duration.ofMinutes(1));
-        await().until(() -> follower.leader().isPresent() && health.isolation().isEmpty());
+        follower.log().member().orElseThrow().checkLeaderEvery(Duration.ofMinutes(1));
+        await().until(() -> follower.leader().isPresent() && health.freshness().isCurrent());
         group.hub().isolate(follower.id());
-        await().atMost(Duration.ofSeconds(30)).until(() -> health.isolation().isPresent());
+        await().atMost(Duration.ofSeconds(30)).until(() -> health.outdatedReason().isPresent());
         group.hub().heal();
-        await().until(() -> health.isolation().isEmpty());
+        await().until(() -> health.freshness().isCurrent());
     }
 }

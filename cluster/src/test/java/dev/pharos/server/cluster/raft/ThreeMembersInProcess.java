@@ -10,7 +10,6 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.membership.ConsensusGroup;
 import dev.pharos.server.cluster.membership.MembershipChange;
-import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.member.ClusterAccess;
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
@@ -75,7 +74,7 @@ public final class ThreeMembersInProcess implements AutoCloseable {
     }
 
     ThreeMembersInProcess(Path folder, RaftSettings.SnapshotPolicy due) {
-        this(folder, due, Duration.ofMillis(500));
+        this(folder, due, Duration.ofMillis(1_400));
     }
 
     /** {@code silence} is the election timeout. */
@@ -183,10 +182,7 @@ public final class ThreeMembersInProcess implements AutoCloseable {
                         recordingState,
                         Optional.of(recordingState),
                         (log, diskSpace) -> storage(place, log, diskSpace),
-                        Optional.of(
-                                new ClusterAccess(
-                                        hub.network(id),
-                                        () -> new NoLeaderReason(NOBODY, holdMillis()))),
+                        Optional.of(new ClusterAccess(hub.network(id), () -> NOBODY)),
                         LogMeter.fresh(),
                         Subjects.STANDARD);
         try {
@@ -195,11 +191,6 @@ public final class ThreeMembersInProcess implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Time for which commands wait for a leader; on a busy machine one may lose its place. */
-    private long holdMillis() {
-        return running().size() > 1 ? 60_000 : 0;
     }
 
     private LogStorage storage(int place, Path log, DiskSpaceListener diskSpace) {

@@ -1,119 +1,61 @@
 package dev.pharos.server.bootstrap.cluster;
 
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.raft.RaftLog;
-import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.cluster.MemberHealth;
 import dev.pharos.server.spi.log.CatchUpStatus;
+import dev.pharos.server.spi.log.Freshness;
 import dev.pharos.server.state.StateMachines;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Tracks whether this node has caught up with the cluster's Raft log since it started, and whether
- * it is still in sync.
+ * Derives from the {@link Freshness} of the Raft log which reads this node may answer.
  *
- * <p>Until the node has caught up, its data is empty or outdated, and it cannot know what is
- * missing. A node that is not yet in a cluster never counts as caught up, because it may still join
- * an existing cluster.
+ * @param begun completes when the node has caught up for the first time since its start
  */
-public final class CatchUp implements CatchUpStatus {
-    private static final Duration RETRY = Duration.ofMillis(50);
-    private static final Duration WAIT_MAX = Duration.ofSeconds(3);
-
-    private final NodeRuntime runtime;
-    private final RaftLog log;
-    private final ClusterRuntime cluster;
-    private final CompletableFuture<Void> filled;
-
-    private CatchUp(NodeRuntime runtime, RaftLog log, ClusterRuntime cluster) {
-        this.runtime = runtime;
-        this.log = log;
-        this.cluster = cluster;
-        this.filled = log.firstBarrier().thenRun(log.appliedIndex()::begin).toCompletableFuture();
-    }
-
-    private boolean hasBegun() {
-        return log.status().isPresent();
-    }
-
-    /** Asks for the leader's commit index, and retries until the node has caught up. */
-    private void start() {
-        if (!hasBegun()) {
-            retry();
-            return;
-        }
-        var _ =
-                log.barrier()
-                        .whenComplete(
-                                (_, failure) -> {
-                                    if (failure != null && !filled.isDone()) {
-                                        retry();
-                                    }
-                                });
-    }
-
-    private void retry() {
-        runtime.after(RETRY, runtime.tasks(), this::start);
-    }
-
+public record CatchUp(RaftLog log, ClusterRuntime cluster, CompletableFuture<Void> begun)
+        implements CatchUpStatus {
     /**
      * Gives the state machines their catch-up status, and waits briefly for this node to catch up,
      * so that its first responses have current data. The wait is short, because the node must also
      * start without a quorum. Returns at once if the node is not yet in a cluster.
      */
-    public static void await(
-            NodeRuntime runtime, RaftLog log, ClusterRuntime cluster, StateMachines state) {
-        CatchUp catchUp = new CatchUp(runtime, log, cluster);
+    public static void await(RaftLog log, ClusterRuntime cluster, StateMachines state) {
+        var begun = log.health().freshness().firstConfirmation().thenRun(log.appliedIndex()::begin);
+        CatchUp catchUp = new CatchUp(log, cluster, begun.toCompletableFuture());
         state.setCatchUpStatus(catchUp);
-        state.configs().setCatchUpStatus(catchUp.ofConfigs());
-        catchUp.start();
-        if (catchUp.hasBegun()) {
-            StageFailures.awaitQuietly(catchUp.filled, WAIT_MAX);
+        state.configs()
+                .setCatchUpStatus(CatchUpStatus.of(catchUp::staleReason, catchUp::outdatedReason));
+        if (log.status().isPresent()) {
+            StageFailures.awaitQuietly(catchUp.begun, MemberHealth.STARTING);
         }
     }
 
     @Override
     public Optional<Fault> staleReason() {
-        return log.appliedIndex().isRestored() ? Optional.empty() : startReason();
-    }
-
-    @Override
-    public Optional<Fault> incompleteReason() {
-        return startReason().or(log.health()::lag);
-    }
-
-    /** Returns why the node has not caught up since it started, or empty if it has. */
-    private Optional<Fault> startReason() {
-        return filled.isDone()
+        return begun.isDone() || log.appliedIndex().isRestored()
                 ? Optional.empty()
-                : cluster.view().refusal().or(() -> Optional.of(catchingUp()));
-    }
-
-    private Fault catchingUp() {
-        return new Fault.Unavailable(
-                new Phrase("node {address} is catching up with the cluster")
-                        .with("address", cluster.self().address()),
-                new Phrase("try again in a moment, or use another node"));
+                : Optional.of(cause());
     }
 
     /**
-     * Returns the catch-up status for reads of configurations. In this status, a node without a
-     * leader also counts as incomplete, because it may miss new configurations. A read of an
-     * unknown configuration then fails. Returning 404 would make clients think that the
-     * configuration was removed.
-     *
-     * <p>Reads of services do not use this status, because ephemeral instances must stay available
-     * without a quorum.
+     * Ignores a missing leader, because service discovery must work without a quorum.
+     * Configurations use the stricter {@link #outdatedReason}.
      */
-    private CatchUpStatus ofConfigs() {
-        return CatchUpStatus.of(
-                this::staleReason, () -> incompleteReason().or(this::isolationReason));
+    @Override
+    public Optional<Fault> incompleteReason() {
+        return staleReason().or(log::lagBehindLeader);
     }
 
-    private Optional<Fault> isolationReason() {
-        return log.health().isolation().map(own -> cluster.view().refusal().orElse(own));
+    private Optional<Fault> outdatedReason() {
+        return begun.isDone() && log.health().freshness().isCurrent()
+                ? Optional.empty()
+                : Optional.of(cause());
+    }
+
+    private Fault cause() {
+        return log.health().diskTrouble().or(cluster.view()::refusal).orElseGet(log::lagCause);
     }
 }

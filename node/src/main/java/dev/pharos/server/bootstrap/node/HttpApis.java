@@ -59,6 +59,7 @@ import dev.pharos.server.api.node.RaftStateEndpoints;
 import dev.pharos.server.api.node.RemovalGate;
 import dev.pharos.server.api.node.ServerState;
 import dev.pharos.server.api.node.StateEndpoints;
+import dev.pharos.server.api.response.ApiErrors;
 import dev.pharos.server.api.response.Routers;
 import dev.pharos.server.api.rpc.RpcDispatcher;
 import dev.pharos.server.api.transfer.ConfigTransfers;
@@ -85,11 +86,13 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.ClientConnection;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.finding.Diagnosis;
+import dev.pharos.server.spi.log.CatchUpStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Creates all HTTP endpoints of a node, and the routers of its two HTTP ports. */
@@ -97,6 +100,10 @@ public final class HttpApis {
     /** The APIs on the console port. That port also serves the console's files and the actuator. */
     private static final Set<Api> OF_CONSOLES =
             Set.of(Api.AUTH_V1, Api.AUTH_V3, Api.CONSOLE_V1, Api.CONSOLE_V2, Api.CONSOLE_V3);
+
+    /** Matches the paths whose data is never stored as configurations. */
+    private static final Pattern IN_RAFT_LOG =
+            Pattern.compile("/(ns|service|instance|events|auth|link|webhook|request)(/|$)");
 
     private final NodeRuntime runtime;
     private final NodeServices services;
@@ -345,8 +352,9 @@ public final class HttpApis {
 
     private Route route(Operation operation, String context) {
         Route route =
-                console.dataAge.over(
-                        operation.route(context, authenticator.of(operation, context)));
+                guardReads(
+                        operation, operation.route(context, authenticator.of(operation, context)));
+        route = console.dataAge.over(route, ApiErrors.of(operation.api()));
         if (ofClients.contains(operation)) {
             route = new RemovalGate(node.readiness).over(route);
         }
@@ -359,6 +367,20 @@ public final class HttpApis {
         return LinearizableReads.isOfConfigs(operation.path())
                 ? new LinearizableReads(node.log.configs()::barrier, runtime.tasks()).over(route)
                 : route;
+    }
+
+    /**
+     * Wraps a {@code GET} route, so that it answers "not found" only while its store is current.
+     */
+    private Route guardReads(Operation operation, Route route) {
+        if (!route.method().equals("GET")) {
+            return route;
+        }
+        CatchUpStatus store =
+                IN_RAFT_LOG.matcher(operation.path()).find()
+                        ? node.state.naming().catchUpStatus()
+                        : node.state.configs().catchUpStatus();
+        return route.servedBy(call -> store.guard(() -> route.handler().serve(call)));
     }
 
     public static boolean exposesMetrics(Settings settings) {

@@ -21,6 +21,7 @@ import dev.pharos.server.api.transfer.ConfigTransfers;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.process.OwnResources;
 import dev.pharos.server.bootstrap.services.NodeServices;
+import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.cluster.query.ClusterClients;
 import dev.pharos.server.cluster.query.PeerInstanceRecords;
 import dev.pharos.server.cluster.query.PeerUnconfirmed;
@@ -49,6 +50,7 @@ import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.client.ClientDirectory.NodeResources;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
+import dev.pharos.server.spi.cluster.MemberHealth;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.finding.Diagnosis;
@@ -124,7 +126,11 @@ final class WebConsole {
         history =
                 new ServiceHistoryService(
                         node.services.accounts().access(), node.view, addresses, here, peers);
-        dataAge = new DataAge(runtime, this::refusals);
+        dataAge =
+                new DataAge(
+                        node.log.member().health().map(MemberHealth::freshness),
+                        node.log.tables().map(DurableLog.Tables::freshness),
+                        this::refusals);
         PushMeter meter = node.meters.push();
         pushes =
                 new PushHistory(
@@ -148,7 +154,6 @@ final class WebConsole {
     void start() {
         pushes.start();
         addresses.start();
-        dataAge.start();
         var names =
                 new NamespaceNameCheck(
                         node.runtime,

@@ -6,6 +6,7 @@ import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.log.CatchUpStatus;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -73,15 +74,16 @@ public record AgreedStore(ClusterRuntime cluster) {
             Supplier<Optional<Fault>> barrierRefusal)
             implements CommandLog {
         @Override
-        public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+        public <O extends Outcome> CompletionStage<O> append(
+                Command<O> command, Deadline deadline) {
             return (Command<?>) command instanceof ConfigCommand
-                    ? unless(configRefusal.get(), () -> log.append(command))
-                    : log.append(command);
+                    ? unless(configRefusal.get(), () -> log.append(command, deadline))
+                    : log.append(command, deadline);
         }
 
         @Override
-        public CompletionStage<Void> barrier() {
-            return unless(barrierRefusal.get(), log::barrier);
+        public CompletionStage<Void> barrier(Deadline deadline) {
+            return unless(barrierRefusal.get(), () -> log.barrier(deadline));
         }
 
         @Override

@@ -77,7 +77,7 @@ public record DataFolderStorage(
                 log.close();
                 throw e;
             }
-            CatchUp.await(runtime, log, cluster.get(), state);
+            CatchUp.await(log, cluster.get(), state);
         }
         NamedRefusals named = new NamedRefusals(cluster.map(one -> one.self().address()));
         ContentStore contents =

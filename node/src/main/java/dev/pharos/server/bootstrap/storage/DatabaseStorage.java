@@ -24,9 +24,9 @@ import dev.pharos.server.spi.store.ClusterStore;
 import dev.pharos.server.spi.store.NacosAccounts;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.StateMachines;
-import dev.pharos.server.storage.ChangeHints;
 import dev.pharos.server.storage.ConflictPolicy;
 import dev.pharos.server.storage.DatabaseHistory;
+import dev.pharos.server.storage.DatabasePeers;
 import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.RoutingCommandLog;
 import dev.pharos.server.storage.StorageSettings;
@@ -186,7 +186,11 @@ public record DatabaseStorage(
                 () -> configs.refusal().map(named::name).or(services.refusal()),
                 services.member(),
                 Optional.of(
-                        new DurableLog.Tables(configs.recovery(), accounts, configs.contents())));
+                        new DurableLog.Tables(
+                                configs.recovery(),
+                                accounts,
+                                configs.contents(),
+                                configs.freshness())));
     }
 
     private DatabaseStore open(NodeRuntime runtime, StateMachines state) {
@@ -202,7 +206,12 @@ public record DatabaseStorage(
                                 .orElse(ClusterStore.STANDALONE));
         DatabaseStore configs = Databases.open(runtime, storage, dependencies);
         options.cluster()
-                .map(one -> new ChangeHints(one.network(), () -> one.view().now().otherIds()))
+                .map(
+                        one ->
+                                new DatabasePeers(
+                                        one.network(),
+                                        () -> one.view().now().otherIds(),
+                                        one.membership()::levelOf))
                 .ifPresent(configs::exchange);
         configs.reconnectOnServerChange(historyStore);
         return configs;

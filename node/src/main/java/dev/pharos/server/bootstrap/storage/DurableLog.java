@@ -6,6 +6,7 @@ import dev.pharos.server.spi.cluster.MemberHealth;
 import dev.pharos.server.spi.cluster.RaftControl;
 import dev.pharos.server.spi.log.BackupSource;
 import dev.pharos.server.spi.log.CommandLog;
+import dev.pharos.server.spi.log.Freshness;
 import dev.pharos.server.spi.store.ContentStore;
 import dev.pharos.server.spi.store.DatabaseControl;
 import dev.pharos.server.spi.store.NacosAccounts;
@@ -55,7 +56,11 @@ public record DurableLog(
             List<ContentStore> contents) {}
 
     /** The tables of a node that has a database. */
-    public record Tables(DatabaseControl control, NacosAccounts accounts, ContentStore contents) {}
+    public record Tables(
+            DatabaseControl control,
+            NacosAccounts accounts,
+            ContentStore contents,
+            Freshness freshness) {}
 
     /**
      * Creates an instance for a node without a database, in which one command log stores all

@@ -13,6 +13,7 @@ import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.service.OutcomeStages;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.store.ConfigHistoryStore;
@@ -59,14 +60,15 @@ final class StuckRenewalTest {
 
     private record LeaderlessLog(CommandLog log) implements CommandLog {
         @Override
-        public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+        public <O extends Outcome> CompletionStage<O> append(
+                Command<O> command, Deadline deadline) {
             return OutcomeStages.refused(
                     new Fault.NoLeader(
                             Phrase.of("no node answers"), Phrase.of("mend the network")));
         }
 
         @Override
-        public CompletionStage<Void> barrier() {
+        public CompletionStage<Void> barrier(Deadline deadline) {
             return log.barrier();
         }
 

@@ -19,6 +19,7 @@ import dev.pharos.server.fixtures.InMemoryHistoryStore;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.store.ConfigHistoryStore;
@@ -164,7 +165,8 @@ final class AuditTrailTest {
         }
 
         @Override
-        public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+        public <O extends Outcome> CompletionStage<O> append(
+                Command<O> command, Deadline deadline) {
             Trouble trouble =
                     command instanceof AccessCommand.RecordChange ? troubles.poll() : null;
             CompletionStage<O> unknown = failed(new Fault.OutcomeUnknown(Duration.ZERO));
@@ -176,7 +178,7 @@ final class AuditTrailTest {
         }
 
         @Override
-        public CompletionStage<Void> barrier() {
+        public CompletionStage<Void> barrier(Deadline deadline) {
             return hasLeader
                     ? log.barrier()
                     : failed(new Fault.Unavailable(Phrase.of("no leader"), Phrase.of("wait")));

@@ -5,6 +5,7 @@ import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.CommitHandler;
@@ -35,12 +36,12 @@ public final class InMemoryCommandLog implements CommandLog {
     }
 
     @Override
-    public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+    public <O extends Outcome> CompletionStage<O> append(Command<O> command, Deadline deadline) {
         return commit(() -> handler.committed(command));
     }
 
     @Override
-    public CompletionStage<Void> barrier() {
+    public CompletionStage<Void> barrier(Deadline deadline) {
         CompletableFuture<Void> reply = new CompletableFuture<>();
         loop.execute(
                 () -> {

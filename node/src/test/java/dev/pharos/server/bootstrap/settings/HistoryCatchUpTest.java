@@ -18,7 +18,6 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.membership.MembershipChange;
-import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.InProcessNetworks;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.RaftSettings;
@@ -102,10 +101,7 @@ final class HistoryCatchUpTest {
                                                     new SegmentLogSettings(1 << 12),
                                                     meter,
                                                     diskSpace),
-                                    Optional.of(
-                                            new ClusterAccess(
-                                                    hub.network(id),
-                                                    () -> new NoLeaderReason(noLeader, 60_000))),
+                                    Optional.of(new ClusterAccess(hub.network(id), () -> noLeader)),
                                     meter,
                                     Subjects.STANDARD));
             running.add(this);

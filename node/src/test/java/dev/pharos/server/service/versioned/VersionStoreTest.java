@@ -41,6 +41,7 @@ import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.NamingWriter;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.MemberLevels.Member;
 import dev.pharos.server.spi.log.StateMemoryLimits;
@@ -221,7 +222,8 @@ final class VersionStoreTest {
             CommandLog log, AtomicReference<@Nullable CompletableFuture<Void>> hold)
             implements CommandLog {
         @Override
-        public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+        public <O extends Outcome> CompletionStage<O> append(
+                Command<O> command, Deadline deadline) {
             Object sent = command;
             boolean removes =
                     sent instanceof Remove
@@ -232,7 +234,7 @@ final class VersionStoreTest {
         }
 
         @Override
-        public CompletionStage<Void> barrier() {
+        public CompletionStage<Void> barrier(Deadline deadline) {
             return log.barrier();
         }
 

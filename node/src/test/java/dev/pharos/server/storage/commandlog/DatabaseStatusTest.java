@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.fixtures.ManualRuntime;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.log.WaitRule;
 import dev.pharos.server.storage.dialect.Dialect;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.SQLException;
@@ -14,10 +16,11 @@ import org.junit.jupiter.api.Test;
 
 final class DatabaseStatusTest {
     private static final Duration QUICK = Duration.ofMillis(100);
-    private static final Duration SLOW = Duration.ofSeconds(2);
+    private static final Duration SLOW = Duration.ofSeconds(3);
 
     private final ManualRuntime runtime = new ManualRuntime();
-    private final DatabaseStatus status = new DatabaseStatus(runtime);
+    private final WaitRule rule = new WaitRule(runtime, Duration.ofSeconds(10));
+    private final DatabaseStatus status = new DatabaseStatus(runtime, rule);
 
     @BeforeEach
     void writeQuickly() {
@@ -26,6 +29,45 @@ final class DatabaseStatusTest {
         status.works("db:3306");
         status.rests();
         assertThat(status.refusal()).isEmpty();
+    }
+
+    @Test
+    void doesNotBlameTheDatabaseForAPauseOfTheNode() {
+        var wait = rule.begin(Deadline.CLIENT);
+        status.begins();
+        runtime.pause(Duration.ofMinutes(1));
+        assertThat(status.refusal(wait)).isEmpty();
+        assertThat(status.finding()).isEmpty();
+    }
+
+    @Test
+    void holdsWritesUntilTheirDeadlineUnlessTheOutageLasts() {
+        failWith(new SQLException("Connection refused", "08000", -1));
+        var wait = rule.begin(Deadline.CLIENT);
+        runtime.pass(Deadline.CLIENT.time().minus(QUICK));
+        assertThat(status.refusal(wait)).isEmpty();
+        runtime.pass(QUICK);
+        assertThat(status.refusal(wait).orElseThrow().message()).contains("Connection refused");
+
+        runtime.pass(WaitRule.LASTING_OUTAGE);
+        assertThat(status.refusal(rule.begin(Deadline.CLIENT))).isPresent();
+    }
+
+    @Test
+    void namesTheLockOfAnotherSession() {
+        var wait = rule.begin(Deadline.CLIENT);
+        status.begins();
+        runtime.pass(Duration.ofSeconds(2));
+        status.waitsForLock();
+        runtime.pass(Duration.ofSeconds(1));
+        assertThat(status.refusal(wait).orElseThrow().message()).contains("holds the lock");
+        assertThat(status.finding()).isEmpty();
+    }
+
+    @Test
+    void callsAClosedConnectionUnreachable() {
+        assertThat(failWith(new SQLException("Connection is closed", "08000", 1220)).name())
+                .isEqualTo("database-unreachable");
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.AuditTrail;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.log.CommandLog;
@@ -68,8 +69,8 @@ public final class AuditRecorder implements AuditTrail {
     }
 
     @Override
-    public CompletionStage<Void> ready() {
-        return log.barrier();
+    public CompletionStage<Void> ready(Deadline deadline) {
+        return log.barrier(deadline);
     }
 
     @Override

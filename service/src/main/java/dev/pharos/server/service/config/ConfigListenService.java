@@ -9,6 +9,7 @@ import dev.pharos.core.model.Resource;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -41,7 +42,7 @@ public record ConfigListenService(
         List<ListenedConfig> changed = findDiffering(held, reader);
         return changed.stream().allMatch(this::isFormerVersion)
                 ? CompletableFuture.completedStage(changed)
-                : log.barrier()
+                : log.barrier(Deadline.CLIENT)
                         .exceptionallyCompose(
                                 failure ->
                                         ignoreBarrierFailure(failure, findDiffering(held, reader)))

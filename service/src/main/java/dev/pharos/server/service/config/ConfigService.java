@@ -20,6 +20,7 @@ import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -201,7 +202,7 @@ public final class ConfigService {
      * catch up.
      */
     public CompletionStage<Void> catchUp() {
-        return log.barrier();
+        return log.barrier(Deadline.CLIENT);
     }
 
     /** Returns the matching main (non-gray) versions, ordered by id. */

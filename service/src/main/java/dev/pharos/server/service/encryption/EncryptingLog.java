@@ -19,6 +19,7 @@ import dev.pharos.core.review.ReviewCommand;
 import dev.pharos.core.review.ReviewCommand.Create;
 import dev.pharos.core.review.ReviewCommand.CreateAndPublish;
 import dev.pharos.core.review.ReviewCommand.Revise;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.CommitHandler;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -46,15 +47,16 @@ public record EncryptingLog(
         ConfigStateMachine configs)
         implements CommandLog {
     @Override
-    public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+    public <O extends Outcome> CompletionStage<O> append(Command<O> command, Deadline deadline) {
         try {
             return switch ((Command<?>) command) {
                 case Publish publish when publish.key().isCipher() ->
-                        CommitHandler.typed(appendConfig(publish));
+                        CommitHandler.typed(appendConfig(publish, deadline));
                 case ChangeSet set when set.keys().stream().anyMatch(ConfigKey::isCipher) ->
-                        CommitHandler.typed(appendConfig(set));
-                case ReviewCommand review -> CommitHandler.typed(log.append(encrypted(review)));
-                default -> log.append(command);
+                        CommitHandler.typed(appendConfig(set, deadline));
+                case ReviewCommand review ->
+                        CommitHandler.typed(log.append(encrypted(review), deadline));
+                default -> log.append(command, deadline);
             };
         } catch (FaultException e) {
             return CompletableFuture.failedStage(e);
@@ -62,8 +64,8 @@ public record EncryptingLog(
     }
 
     @Override
-    public CompletionStage<Void> barrier() {
-        return log.barrier();
+    public CompletionStage<Void> barrier(Deadline deadline) {
+        return log.barrier(deadline);
     }
 
     @Override
@@ -78,11 +80,11 @@ public record EncryptingLog(
      * md5 of the stored encrypted text. For such a command, this node first catches up to get the
      * latest stored text.
      */
-    private CompletionStage<ConfigOutcome> appendConfig(ConfigCommand command) {
+    private CompletionStage<ConfigOutcome> appendConfig(ConfigCommand command, Deadline deadline) {
         boolean hasCondition =
                 !(command instanceof Publish publish) || publish.expected().isPresent();
-        return (hasCondition ? log.barrier() : CompletableFuture.<Void>completedStage(null))
-                .thenCompose(_ -> log.append(encrypted(command)))
+        return (hasCondition ? log.barrier(deadline) : CompletableFuture.<Void>completedStage(null))
+                .thenCompose(_ -> log.append(encrypted(command), deadline))
                 .thenApply(this::inClear);
     }
 

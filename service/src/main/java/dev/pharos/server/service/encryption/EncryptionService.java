@@ -12,6 +12,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -42,7 +43,7 @@ public record EncryptionService(
 
     public EncryptionView status(Caller caller) {
         commands.access().requireAdmin(caller, WHAT);
-        await(commands.log().barrier());
+        await(commands.log().barrier(Deadline.OPERATOR));
         return state.view();
     }
 

@@ -17,6 +17,7 @@ import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.service.memory.MemoryGauge;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.naming.EphemeralCommandLog;
 import dev.pharos.server.state.NamingStateMachine;
@@ -151,7 +152,7 @@ public final class NamingWriter {
                 () ->
                         command instanceof Persist persist
                                 ? persist(caller, persist)
-                                : append(command);
+                                : append(command, caller.deadline());
         return commands.append(caller, command, () -> requests.during(caller, command, appending));
     }
 
@@ -174,11 +175,11 @@ public final class NamingWriter {
      * there is not enough memory. It also fails if the replicated log or the state machine refuses
      * the command.
      */
-    CompletionStage<Void> append(PersistentCommand command) {
+    CompletionStage<Void> append(PersistentCommand command, Deadline deadline) {
         return gauge.admit(
                 command.bytes(),
                 () -> replaced.of(command),
-                () -> OutcomeStages.of(commands.log().append(command)));
+                () -> OutcomeStages.of(commands.log().append(command, deadline)));
     }
 
     private CompletionStage<Void> persist(Caller caller, Persist persist) {
@@ -186,7 +187,7 @@ public final class NamingWriter {
         return appendForHost(
                 addition,
                 persist.instance().ip(),
-                () -> OutcomeStages.of(commands.log().append(persist)));
+                () -> OutcomeStages.of(commands.log().append(persist, caller.deadline())));
     }
 
     private CompletionStage<Void> register(Caller caller, Register register) {

@@ -14,6 +14,7 @@ import dev.pharos.core.review.ReviewView;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.SubjectMachine;
 import java.util.stream.Stream;
@@ -61,7 +62,7 @@ public record ReviewLog(
 
     /** Waits until this node has applied all commands that were acknowledged before the call. */
     void catchUp() {
-        await(commands.log().barrier());
+        await(commands.log().barrier(Deadline.OPERATOR));
     }
 
     /** Appends a command and waits for its outcome. */

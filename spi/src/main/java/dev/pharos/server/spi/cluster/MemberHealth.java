@@ -1,6 +1,8 @@
 package dev.pharos.server.spi.cluster;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.server.spi.Deadline;
+import dev.pharos.server.spi.log.Freshness;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -9,6 +11,9 @@ import java.util.Optional;
  * non-blocking.
  */
 public interface MemberHealth {
+    /** The time that a member gets to catch up after its start. */
+    Duration STARTING = Deadline.CLIENT.time();
+
     /**
      * Returns a fault if the disk is full, has failed or is very slow. Such a node should not be
      * the leader.
@@ -18,13 +23,11 @@ public interface MemberHealth {
     /** If the disk is very slow, returns how long a write to the Raft log took. */
     Optional<Duration> slowWrite();
 
-    /** Returns a fault if this member knows of committed changes that it has not applied yet. */
-    Optional<Fault> lag();
+    Freshness freshness();
 
     /**
-     * Returns a fault if this member has lost contact with the leader, or lags behind it. Its data
-     * may then be out of date. Unlike {@link #lag}, this also reports lag while the leader is
-     * silent.
+     * Returns why this member is not current, according to {@link #freshness}. The result is empty
+     * during {@link #STARTING}.
      */
-    Optional<Fault> isolation();
+    Optional<Fault> outdatedReason();
 }

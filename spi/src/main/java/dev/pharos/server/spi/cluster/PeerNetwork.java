@@ -33,7 +33,8 @@ public interface PeerNetwork {
         LINK_CONTROL(11),
         LOGIN_REPORT(12),
         TRENDS(13),
-        LOCKS(14);
+        LOCKS(14),
+        DATABASE_REVISION(15);
 
         private final int number;
 
@@ -98,6 +99,14 @@ public interface PeerNetwork {
      * connections is not counted, because its process has stopped.
      */
     default int silentPeers() {
+        return 0;
+    }
+
+    /**
+     * Returns the number of peers whose port refuses connections, as it does after their process
+     * has stopped.
+     */
+    default int stoppedPeers() {
         return 0;
     }
 

@@ -2,7 +2,10 @@ package dev.pharos.server.spi.log;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.server.spi.StageFailures;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -79,5 +82,28 @@ public interface CatchUpStatus {
             FaultException.throwIfPresent(incompleteReason);
         }
         return found;
+    }
+
+    /**
+     * Runs any read, and replaces its {@code NotFound} fault with the {@link #incompleteReason} if
+     * there is one. The APIs pass all reads through this method, so a feature need not check
+     * whether the node is current.
+     */
+    default <T> CompletionStage<T> guard(Supplier<CompletionStage<T>> read) {
+        Optional<Fault> reason = incompleteReason();
+        if (reason.isEmpty()) {
+            return read.get();
+        }
+        try {
+            return read.get()
+                    .exceptionallyCompose(
+                            failure ->
+                                    CompletableFuture.failedStage(
+                                            StageFailures.is(Fault.NotFound.class, failure)
+                                                    ? new FaultException(reason.get())
+                                                    : failure));
+        } catch (FaultException e) {
+            throw e.fault() instanceof Fault.NotFound ? new FaultException(reason.get()) : e;
+        }
     }
 }

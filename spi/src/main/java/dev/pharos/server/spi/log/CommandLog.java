@@ -2,6 +2,7 @@ package dev.pharos.server.spi.log;
 
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
+import dev.pharos.server.spi.Deadline;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -13,10 +14,22 @@ import java.util.concurrent.CompletionStage;
  * applied. Thread-safe and non-blocking.
  */
 public interface CommandLog extends AutoCloseable {
-    <O extends Outcome> CompletionStage<O> append(Command<O> command);
+    /**
+     * Appends a command. It waits for a leader, a majority or the database as {@link WaitRule}
+     * describes.
+     */
+    <O extends Outcome> CompletionStage<O> append(Command<O> command, Deadline deadline);
+
+    default <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+        return append(command, Deadline.CLIENT);
+    }
 
     /** Completes once this node has applied everything that was committed before the call. */
-    CompletionStage<Void> barrier();
+    CompletionStage<Void> barrier(Deadline deadline);
+
+    default CompletionStage<Void> barrier() {
+        return barrier(Deadline.CLIENT);
+    }
 
     /**
      * Refuses new commands from now on. Commands in progress may end as {@code OutcomeUnknown}. May

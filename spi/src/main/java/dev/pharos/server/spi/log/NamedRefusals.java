@@ -5,6 +5,7 @@ import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.StageFailures;
 import java.util.Optional;
@@ -68,13 +69,14 @@ public record NamedRefusals(Optional<NodeAddress> node) {
         }
         return new CommandLog() {
             @Override
-            public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
-                return named(log.append(command));
+            public <O extends Outcome> CompletionStage<O> append(
+                    Command<O> command, Deadline deadline) {
+                return named(log.append(command, deadline));
             }
 
             @Override
-            public CompletionStage<Void> barrier() {
-                return named(log.barrier());
+            public CompletionStage<Void> barrier(Deadline deadline) {
+                return named(log.barrier(deadline));
             }
 
             @Override

@@ -191,9 +191,11 @@ public record ChangeLog(CommandCodec codec) {
     /**
      * Runs a transaction, and repeats it for some seconds while it cannot get a lock. The large
      * write of another node holds the lock for longer than one attempt waits.
+     *
+     * @param between runs between two attempts
      */
-    public static void repeatWhileLocked(Session session, Session.Work transaction)
-            throws SQLException {
+    public static void repeatWhileLocked(
+            Session session, Session.Work transaction, Session.Work between) throws SQLException {
         for (int attempt = 1; ; attempt++) {
             try {
                 transaction.run();
@@ -205,6 +207,7 @@ public record ChangeLog(CommandCodec codec) {
                 session.rollback();
                 endHangingWriter(session);
                 session.rollback();
+                between.run();
             }
         }
     }

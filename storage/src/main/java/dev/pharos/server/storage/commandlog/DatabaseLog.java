@@ -7,15 +7,17 @@ import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.PhrasedException;
+import dev.pharos.server.spi.log.Freshness;
 import dev.pharos.server.spi.store.ClusterStore;
 import dev.pharos.server.spi.store.ContentStore;
 import dev.pharos.server.spi.store.NacosAccounts;
-import dev.pharos.server.storage.ChangeHints;
 import dev.pharos.server.storage.CommonAccounts;
 import dev.pharos.server.storage.ConflictPolicy;
 import dev.pharos.server.storage.DatabaseHistory;
+import dev.pharos.server.storage.DatabasePeers;
 import dev.pharos.server.storage.DatabaseRecovery;
 import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.StorageSettings;
@@ -109,13 +111,18 @@ public final class DatabaseLog implements DatabaseStore {
     }
 
     @Override
-    public void exchange(ChangeHints with) {
+    public void exchange(DatabasePeers with) {
         worker.exchange(with);
     }
 
     @Override
-    public CompletionStage<Void> barrier() {
-        return worker.barrier();
+    public CompletionStage<Void> barrier(Deadline deadline) {
+        return worker.barrier(deadline);
+    }
+
+    @Override
+    public Freshness freshness() {
+        return worker.freshness();
     }
 
     @Override
@@ -139,8 +146,8 @@ public final class DatabaseLog implements DatabaseStore {
     }
 
     @Override
-    public CompletionStage<ConfigOutcome> append(ConfigCommand command) {
-        CompletableFuture<ConfigOutcome> reply = worker.submit(command);
+    public CompletionStage<ConfigOutcome> append(ConfigCommand command, Deadline deadline) {
+        CompletableFuture<ConfigOutcome> reply = worker.submit(command, deadline);
         if (command instanceof PurgeHistory purge) {
             var _ = reply.thenAcceptAsync(_ -> purger.purge(purge), runtime.tasks());
         }

@@ -2,9 +2,11 @@ package dev.pharos.server.storage.commandlog;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.log.WaitRule;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -12,18 +14,21 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tracks whether the database accepts writes, and the reason if it does not. Thread-safe. */
+/**
+ * Tracks whether the database accepts writes, and the reason if it does not. The response times
+ * leave out the pauses of this node. Thread-safe.
+ */
 final class DatabaseStatus {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
-    /** Writes are refused if the database has not answered for this long. */
-    static final Duration SILENCE = Duration.ofMillis(900);
+    /**
+     * The database counts as silent if its slow answers in one series of queries have taken this
+     * long. A wait for a lock ends sooner, after 2 s.
+     */
+    private static final Duration SILENCE = Deadline.CLIENT.time();
 
-    /** If a statement takes longer than this, {@link LivenessCheck} begins to ask the database. */
-    private static final Duration LATE = Duration.ofMillis(150);
-
-    /** After this time, a statement counts as unanswered even if other connections work. */
-    private static final Duration STATEMENT_MAX = Duration.ofSeconds(30);
+    /** Shorter answers do not count towards {@link #SILENCE}, because a reload has many of them. */
+    private static final Duration SLOW = SILENCE.dividedBy(3);
 
     /** After a successful write, the database is assumed to accept writes for this long. */
     private static final Duration FRESH = Duration.ofSeconds(1);
@@ -46,9 +51,17 @@ final class DatabaseStatus {
     static final Fault LAGGING =
             unavailable(new Phrase("this node has not checked the database for changes recently"));
 
+    private static final Fault LOCKED =
+            new Fault.Unavailable(
+                    new Phrase("another database session holds the lock for writes"),
+                    new Phrase(
+                            "try again in a moment. If this goes on, look for a paused node or a"
+                                    + " long transaction"));
+
     static final Phrase PLACE = new Phrase("database");
 
     private final NodeRuntime runtime;
+    private final WaitRule rule;
     private final AtomicReference<Optional<Fault>> refusal =
             new AtomicReference<>(
                     Optional.of(
@@ -63,18 +76,23 @@ final class DatabaseStatus {
     private volatile Optional<Finding> finding = Optional.empty();
 
     private volatile long workedNanos;
-    private volatile long askedNanos;
 
-    /** The time of the last query, or of a later answer on another connection. */
-    private volatile long heardNanos;
-
-    private volatile boolean waiting;
     private volatile OptionalLong halfMadeNanos = OptionalLong.empty();
 
-    /** The longest wait for an answer since the last call of {@link #begins}. */
-    private volatile Duration slowest = Duration.ZERO;
+    /**
+     * The time from which the pending query counts as unanswered, or empty if no query is pending.
+     */
+    private OptionalLong askedNanos = OptionalLong.empty();
 
-    DatabaseStatus(NodeRuntime runtime) {
+    /** The total time of the slow answers since the last call of {@link #begins}. */
+    private Duration slowAnswers = Duration.ZERO;
+
+    private volatile boolean isLocked;
+    private volatile boolean awaitsOperator;
+
+    DatabaseStatus(NodeRuntime runtime, WaitRule rule) {
+        this.rule = rule;
+        rule.setOutage(true);
         this.runtime = runtime;
     }
 
@@ -88,47 +106,40 @@ final class DatabaseStatus {
 
     /** Records that a new series of queries starts. */
     synchronized void begins() {
-        slowest = Duration.ZERO;
-        waiting = false;
+        rests();
+        slowAnswers = Duration.ZERO;
         asks();
     }
 
     /** Records that a query was sent, or that a part of an answer has arrived. */
     synchronized void asks() {
-        hears();
-        askedNanos = heardNanos;
-        waiting = true;
+        sends(Duration.ZERO);
     }
 
-    /** Records that the database has answered on another connection. */
-    synchronized void answersElsewhere() {
-        if (isStatementLate()) {
-            hears();
-        }
+    /** Records that a statement is being sent, whose transfer may take the given time. */
+    synchronized void sends(Duration transfer) {
+        slowAnswers = silence();
+        askedNanos = OptionalLong.of(runtime.awakeNanos() + transfer.toNanos());
     }
 
-    private void hears() {
-        slowest = longestSilence();
-        heardNanos = runtime.nanos();
+    /**
+     * Records that the database has answered with a lock timeout. The time of that wait is not the
+     * fault of the database.
+     */
+    synchronized void waitsForLock() {
+        begins();
+        isLocked = true;
     }
 
-    private Duration longestSilence() {
-        Duration silent = silence();
-        return silent.compareTo(slowest) > 0 ? silent : slowest;
-    }
-
-    /** Returns whether a statement is late, although the database has answered in time so far. */
-    boolean isStatementLate() {
-        long nanos = runtime.nanos() - askedNanos;
-        return waiting
-                && nanos > LATE.toNanos()
-                && nanos < STATEMENT_MAX.toNanos()
-                && longestSilence().compareTo(SILENCE) < 0;
+    private synchronized Duration silence() {
+        long nanos = askedNanos.isEmpty() ? 0 : runtime.awakeNanos() - askedNanos.getAsLong();
+        return nanos < SLOW.toNanos() ? slowAnswers : slowAnswers.plusNanos(nanos);
     }
 
     /** Records that the database has answered and no query is pending. */
-    void rests() {
-        waiting = false;
+    synchronized void rests() {
+        askedNanos = OptionalLong.empty();
+        isLocked = false;
     }
 
     /**
@@ -146,14 +157,16 @@ final class DatabaseStatus {
                             .with("place", place));
             return;
         }
-        if (slowest.compareTo(SILENCE) >= 0) {
+        if (silence().compareTo(SILENCE) >= 0) {
             Phrase slow =
                     new Phrase("{place} takes no writes: it takes more than {millis} ms to answer");
-            Phrase reason = slow.with("place", place).with("millis", SILENCE.toMillis());
+            Phrase reason = slow.with("place", place).with("millis", SLOW.toMillis());
             fails(FindingKind.DATABASE_UNREACHABLE, reason);
             return;
         }
         workedNanos = runtime.nanos();
+        awaitsOperator = false;
+        rule.setOutage(false);
         finding = Optional.empty();
         if (refusal.getAndSet(Optional.empty()).isPresent()) {
             LOG.info("configurations are written to {}", place);
@@ -177,20 +190,22 @@ final class DatabaseStatus {
      */
     Fault fails(FindingKind kind, Phrase reason) {
         finding = Optional.of(kind.at(PLACE).with("reason", ofDatabase(reason)));
+        awaitsOperator = false;
         return refuse(reason, REMEDY);
     }
 
     /**
-     * Refuses writes until an operator acts, and returns the error for the refused requests. Unlike
-     * {@link #fails}, this method does not report the problem to the operator, so the caller must
-     * do that.
+     * Refuses writes until an operator acts. These writes do not wait. Unlike {@link #fails}, this
+     * method does not report the problem to the operator, so the caller must do that.
      */
-    Fault holds(Phrase reason, Phrase remedy) {
+    void holds(Phrase reason, Phrase remedy) {
         finding = Optional.empty();
-        return refuse(reason, remedy);
+        awaitsOperator = true;
+        refuse(reason, remedy);
     }
 
     private Fault refuse(Phrase reason, Phrase remedy) {
+        rule.setOutage(true);
         Fault fault = new Fault.Unavailable(ofDatabase(reason), remedy);
         if (!refusal.getAndSet(Optional.of(fault)).equals(Optional.of(fault))) {
             LOG.warn(
@@ -202,18 +217,48 @@ final class DatabaseStatus {
         return fault;
     }
 
-    /**
-     * Returns why writes are refused now, or empty if they are accepted. After a slow answer from
-     * the database, writes stay refused until {@link #works} is called.
-     */
+    /** Returns why the database takes no writes now, or empty if it takes them. */
     Optional<Fault> refusal() {
         Optional<Fault> known = refusal.get();
-        Duration longest = longestSilence();
+        Duration longest = silence();
         if (known.isPresent() || longest.compareTo(SILENCE) < 0) {
             return known;
         }
         Phrase silent = new Phrase("the database has not answered for {millis} ms");
         return Optional.of(unavailable(silent.with("millis", longest.toMillis())));
+    }
+
+    /**
+     * Returns the error for a request that cannot wait any longer, or empty if the request may go
+     * on waiting.
+     */
+    Optional<Fault> refusal(WaitRule.Wait wait) {
+        Optional<Fault> obstacle = obstacle();
+        if (awaitsOperator) {
+            return obstacle;
+        }
+        return rule.isOver(wait, obstacle.isPresent())
+                ? obstacle.or(() -> Optional.of(overloaded(wait)))
+                : Optional.empty();
+    }
+
+    /** Returns the error for a command that was sent, but whose caller cannot wait any longer. */
+    Fault unknownOutcome(WaitRule.Wait wait) {
+        return new Fault.OutcomeUnknown(
+                rule.elapsed(wait), obstacle().map(Fault::phrase).orElse(Phrase.EMPTY));
+    }
+
+    private Optional<Fault> obstacle() {
+        return refusal().or(() -> Optional.of(LOCKED).filter(_ -> isLocked));
+    }
+
+    private Fault overloaded(WaitRule.Wait wait) {
+        return new Fault.Unavailable(
+                new Phrase(
+                                "writes are overloaded: this change has waited {millis} ms for"
+                                        + " other changes, and was not made")
+                        .with("millis", rule.elapsed(wait).toMillis()),
+                new Phrase("try again later, or publish less at once"));
     }
 
     /** Returns the problem to report to the operator while writes are refused, if there is one. */
@@ -232,13 +277,5 @@ final class DatabaseStatus {
      */
     boolean hasFailed() {
         return refusal.get().isPresent();
-    }
-
-    /**
-     * Returns how long the database has not answered on any connection, or zero if no query is
-     * pending.
-     */
-    Duration silence() {
-        return waiting ? Duration.ofNanos(runtime.nanos() - heardNanos) : Duration.ZERO;
     }
 }

@@ -5,13 +5,18 @@ import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.FindingWatch;
-import dev.pharos.server.storage.ChangeHints;
+import dev.pharos.server.spi.log.Freshness;
+import dev.pharos.server.spi.log.PendingBarriers;
+import dev.pharos.server.spi.log.WaitRule;
+import dev.pharos.server.spi.log.WaitTimer;
+import dev.pharos.server.storage.DatabasePeers;
 import dev.pharos.server.storage.DatabaseStore.Dependencies;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.changelog.ChangeLog;
@@ -41,7 +46,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,14 +66,6 @@ final class DatabaseWorker {
     /** The pause between two attempts to connect. */
     private static final Duration RETRY = Duration.ofMillis(500);
 
-    private static final Duration WATCH = Duration.ofMillis(100);
-
-    /**
-     * If the database stops answering after a change was sent, the caller waits at most this long.
-     * The time is shorter than the 3 s timeout of Nacos clients.
-     */
-    private static final Duration SILENT_MAX = Duration.ofMillis(2500);
-
     /**
      * A database problem is reported to the operator only after this many checks in a row have seen
      * it.
@@ -76,12 +74,6 @@ final class DatabaseWorker {
 
     /** The time between two reconnects while the account lacks a privilege. */
     private static final Duration GRANT_CHECK = Duration.ofSeconds(5);
-
-    /**
-     * A node lags if {@link #checkedNanos} is older than this. The value must exceed the poll
-     * interval, and stay below the five seconds that docs/reliability.md guarantees.
-     */
-    private static final Duration LAG_MAX = Duration.ofSeconds(4);
 
     private static final Duration START_MAX = Duration.ofMinutes(2);
     private static final Duration CLOSE_MAX = Duration.ofSeconds(1);
@@ -102,23 +94,21 @@ final class DatabaseWorker {
     private final ClusterStoreCheck storeCheck;
     private final TableCheck tables;
     private final NewConnectionCheck newConnections;
-    private final LivenessCheck liveness;
+    private final DatabaseFreshness freshness;
+    private final WaitRule rule;
+    private final WaitTimer waitTimer;
+
+    /** The number of commands whose callers have no answer yet. */
+    private final AtomicInteger unanswered = new AtomicInteger();
+
     private final ChangeApplier applier;
     private final GroupWriter writer;
     private final StorageSettings settings;
-    private final RepeatingTimer watchTimer = new RepeatingTimer();
+    private final RepeatingTimer peerTimer = new RepeatingTimer();
     private final Semaphore signal = new Semaphore(0);
     private final PendingBarriers barriers = new PendingBarriers();
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private volatile Optional<ChangeHints> hints = Optional.empty();
-    private final AtomicLong hintsReceived = new AtomicLong();
-
-    /** The number of change notifications from other nodes that this node has already handled. */
-    private volatile long hintsFollowed;
-
-    /** The last time at which this node had all changes, or found that the database is down. */
-    private volatile long checkedNanos;
 
     private final List<IntConsumer> connectionListeners = new CopyOnWriteArrayList<>();
 
@@ -134,7 +124,7 @@ final class DatabaseWorker {
     /** The time at which the current connection was opened. */
     private long openedNanos;
 
-    private volatile boolean closed;
+    private final CompletableFuture<Void> closing = new CompletableFuture<>();
 
     DatabaseWorker(
             NodeRuntime runtime,
@@ -150,14 +140,16 @@ final class DatabaseWorker {
         this.guard = guard;
         this.applier = applier;
         this.connector = new Connector(settings.databases());
-        this.status = new DatabaseStatus(runtime);
+        this.rule = new WaitRule(runtime, settings.writeTimeout());
+        this.waitTimer = new WaitTimer(runtime, this::checkWaits);
+        this.status = new DatabaseStatus(runtime, rule);
         this.queue = new SubmissionQueue(settings.waitingMax(), settings.waitingBytesMax());
         this.storeCheck = new ClusterStoreCheck(runtime, dependencies.cluster(), guard);
         this.tables = new TableCheck(applier, guard, settings.isOpenByDefault());
         this.newConnections =
                 new NewConnectionCheck(runtime, connector, () -> status.refusal().isEmpty());
-        this.liveness = new LivenessCheck(runtime.tasks(), connector, status);
-        this.writer = new GroupWriter(applier, changes, status);
+        this.freshness = new DatabaseFreshness(runtime, () -> applier.position().revision());
+        this.writer = new GroupWriter(applier, changes, status, this::readWhileLocked);
         this.settings = settings;
         this.findingWatch =
                 FindingWatch.start(
@@ -172,7 +164,12 @@ final class DatabaseWorker {
         // Uses a platform thread. On a virtual thread, each of the many short waits for the
         // database would cost two more thread switches.
         runtime.loop("database").execute(this::run);
-        watchTimer.startNow(runtime, WATCH, this::watch);
+        peerTimer.start(
+                runtime,
+                RETRY,
+                runtime.tasks(),
+                freshness.ofDatabase()::isOverdue,
+                freshness::askPeers);
         newConnections.start();
     }
 
@@ -197,100 +194,101 @@ final class DatabaseWorker {
         connectionListeners.add(listener);
     }
 
-    void exchange(ChangeHints with) {
-        with.onReceive(
-                () -> {
-                    hintsReceived.incrementAndGet();
-                    signal.release();
-                });
-        hints = Optional.of(with);
+    void exchange(DatabasePeers with) {
+        freshness.join(with, signal::release);
     }
 
-    CompletableFuture<ConfigOutcome> submit(ConfigCommand command) {
+    Freshness freshness() {
+        return freshness.ofDatabase();
+    }
+
+    CompletableFuture<ConfigOutcome> submit(ConfigCommand command, Deadline deadline) {
         CompletableFuture<ConfigOutcome> reply = new CompletableFuture<>();
-        Submission one = new Submission(command, UUID.randomUUID(), reply, runtime.nanos(), false);
-        Optional<Fault> refusal = closed ? Optional.of(STOPPING) : status.refusal();
+        Submission one =
+                new Submission(command, UUID.randomUUID(), reply, rule.begin(deadline), false);
+        Optional<Fault> refusal =
+                closing.isDone() ? Optional.of(STOPPING) : status.refusal(one.waiting());
         if (refusal.isPresent()) {
             one.refuse(refusal.get());
         } else {
+            unanswered.incrementAndGet();
+            var _ = reply.whenComplete((_, _) -> unanswered.decrementAndGet());
             queue.add(one);
-            signal.release();
+            wake();
         }
         return reply;
     }
 
-    CompletionStage<Void> barrier() {
-        if (closed) {
+    CompletionStage<Void> barrier(Deadline deadline) {
+        if (closing.isDone()) {
             return CompletableFuture.failedStage(new FaultException(STOPPING));
         }
-        CompletionStage<Void> reply = barriers.add();
-        signal.release();
+        CompletionStage<Void> reply = barriers.add(rule.begin(deadline));
+        wake();
         return reply;
+    }
+
+    private void wake() {
+        waitTimer.schedule();
+        signal.release();
     }
 
     /** Writes the queued commands if that is quick, and refuses the rest. */
     void close() {
-        closed = true;
-        watchTimer.close();
+        closing.complete(null);
+        peerTimer.close();
         findingWatch.close();
         newConnections.close();
         signal.release();
         StageFailures.awaitQuietly(ended, CLOSE_MAX);
-        refuse(STOPPING);
-        writer.refuseUnsent(STOPPING);
-        writer.giveUp(Duration.ZERO, runtime.nanos());
-    }
-
-    /** Refuses all queued commands, and fails all callers that wait in {@link #barrier}. */
-    private void refuse(Fault why) {
-        queue.refuse(why);
-        barriers.fail(why);
+        expire(_ -> Optional.of(STOPPING));
     }
 
     /**
-     * Fails the waiting callers if the database is unavailable or too slow. Runs on a timer,
-     * because the writer thread may be blocked in a query.
+     * Fails the callers that cannot wait any longer. Runs on a timer, because the worker's thread
+     * may be blocked in a query.
      */
-    private void watch() {
-        liveness.startIfNeeded();
-        status.refusal().ifPresent(this::refuse);
-        queue.expire(settings.writeTimeout(), runtime.nanos());
-        writer.giveUp(sentMax(), runtime.nanos());
+    private void checkWaits() {
+        expire(status::refusal);
+        if (unanswered.get() > 0 || !barriers.isEmpty()) {
+            waitTimer.schedule();
+        }
     }
 
-    /** Returns how long a caller may wait for the outcome of a change that was already sent. */
-    private Duration sentMax() {
-        if (status.hasFailed()) {
-            return SILENT_MAX;
-        }
-        return status.silence().compareTo(SILENT_MAX) < 0 ? settings.writeTimeout() : Duration.ZERO;
+    private void expire(Function<WaitRule.Wait, Optional<Fault>> refusal) {
+        queue.expire(refusal);
+        barriers.expire(refusal);
+        writer.expire(refusal);
     }
 
     private void run() {
         Map<String, Exception> reasons = new TreeMap<>(); // The last failure of each address.
         int failures = 0; // The number of failures in a row.
-        int quickFailures = 0; // The number of attempts in a row that failed quickly.
         applier.readCopy(dependencies.copy());
-        while (!closed && !dependencies.cluster().canDecide()) {
-            pause(WATCH);
+        while (!closing.isDone() && !dependencies.cluster().canDecide()) {
+            pause(WaitRule.CHECK);
         }
-        while (!closed) {
-            long began = runtime.nanos();
-            status.begins();
+        while (!closing.isDone()) {
+            long pausedBefore = pausedNanos();
+            hasWritten = false;
+            status.asks();
             try (Session session = connector.open(status::asks)) {
                 open(session);
                 reasons.clear();
                 failures = 0;
-                repeatInterrupted(session);
-                while (!closed && !isDemoted && !newConnections.hasSwitched() && !awaitsGrant()) {
+
+                while (!closing.isDone()
+                        && !isDemoted
+                        && !newConnections.hasSwitched()
+                        && !awaitsGrant()) {
                     cycle(session);
                 }
-                if (!closed) {
+                if (!closing.isDone()) {
                     // Reconnect to find the new master, or to get new privileges.
                     continue;
                 }
                 // The node is stopping. Write the commands that are still in the queue.
-                write(session, queue.take());
+                write(session, nextGroup());
             } catch (UnsupportedDatabaseException e) {
                 Phrase reason =
                         new Phrase("the database {place} cannot be used: {reason}")
@@ -301,6 +299,10 @@ final class DatabaseWorker {
                 }
                 reasons.put(connector.place(), e);
             } catch (SQLException e) {
+                if (SqlErrors.isOfConnection(e) && isInconclusive(pausedBefore)) {
+                    connector.next();
+                    continue;
+                }
                 noteHalfMade(e);
                 reasons.put(connector.place(), e);
             } catch (IOException e) {
@@ -319,40 +321,50 @@ final class DatabaseWorker {
             }
             connector.next();
             failures++;
-            // If every address fails quickly, the database is usually down for all nodes, so this
-            // node misses no changes. A timeout may instead be a fault of this node's network.
-            quickFailures = isRecent(began, DatabaseStatus.SILENCE) ? quickFailures + 1 : 0;
-            checkedNanos = quickFailures >= connector.size() ? began : checkedNanos;
-            if (failures < connector.size() && !closed) {
+            if (failures < connector.size() && !closing.isDone()) {
                 continue; // The next address may be the new master.
             }
             // Skip the error handling after a normal shutdown, in which no connection failed.
             if (!reasons.isEmpty()) {
-                Fault fault = away(reasons);
-                refuse(fault);
-                // Every address has failed, and one has failed twice. Treat the database as down,
-                // and refuse the commands that have not been sent yet.
-                if (failures > connector.size()) {
-                    writer.refuseUnsent(fault);
-                }
+                away(reasons);
             }
             status.rests();
             opened.complete(null);
-            pause(closed ? Duration.ZERO : RETRY);
+            StageFailures.awaitQuietly(closing, RETRY);
         }
         ended.complete(null);
     }
 
-    private Fault away(Map<String, Exception> reasons) {
+    /**
+     * Returns whether a broken connection says nothing about the database. The database ends the
+     * session of a paused node, and a proxy may close any old connection. Only a new connection
+     * that fails while this node is awake shows an outage.
+     */
+    private boolean isInconclusive(long pausedBefore) {
+        return (hasWritten && isOlderThan(RETRY))
+                || pausedNanos() - pausedBefore >= RETRY.toNanos();
+    }
+
+    private long pausedNanos() {
+        return runtime.nanos() - runtime.awakeNanos();
+    }
+
+    /** Returns whether the current connection is older than {@code age}. */
+    private boolean isOlderThan(Duration age) {
+        return runtime.nanos() - openedNanos >= age.toNanos();
+    }
+
+    private void away(Map<String, Exception> reasons) {
         List<Phrase> clauses = new ArrayList<>();
         reasons.forEach((place, failure) -> clauses.add(takesNoWrites(place, failure)));
         Phrase all = Phrase.clauses(clauses);
         for (Exception reason : reasons.values()) {
             if (reason instanceof ReloadRefusedException refused) {
-                return status.holds(all, refused.remedy());
+                status.holds(all, refused.remedy());
+                return;
             }
         }
-        return status.fails(SqlErrors.findingOf(SqlErrors.mostUseful(reasons.values())), all);
+        status.fails(SqlErrors.findingOf(SqlErrors.mostUseful(reasons.values())), all);
     }
 
     private static Phrase takesNoWrites(String place, Exception failure) {
@@ -371,8 +383,8 @@ final class DatabaseWorker {
     }
 
     private void open(Session session) throws SQLException, IOException {
-        hasWritten = false;
         isDemoted = false;
+        status.begins();
         openedNanos = runtime.nanos();
         newConnections.connected(session);
         TableColumns columns = TableColumns.read(session);
@@ -393,32 +405,21 @@ final class DatabaseWorker {
         applier.open(session, columns);
         // Apply the changes that were made while the tables were loading, so that this node does
         // not answer "not found" for a new configuration.
-        long began = runtime.nanos();
+        DatabaseFreshness.Read read = freshness.beginRead();
         applier.follow(session);
-        checkedNanos = began;
         if (connector.hasOthers()) {
             ChangeLog.probe(session);
             session.rollback();
         }
         writer.open(session);
+        queue.putBack(writer.takeBack());
         // Reset the measured response times. Loading the tables can take long, and must not make
         // the database count as too slow for writes.
         status.begins();
         write(session, List.of());
+        endRead(read);
         connectionListeners.forEach(listener -> listener.accept(connector.index()));
         opened.complete(null);
-    }
-
-    /**
-     * Writes the commands again that the previous connection did not commit. They bypass the queue,
-     * because {@link #watch} refuses all queued commands until it sees that the database is back.
-     */
-    private void repeatInterrupted(Session session) throws SQLException {
-        status.refusal().ifPresent(writer::refuse);
-        List<Submission> interrupted = writer.takeBack();
-        if (!interrupted.isEmpty()) {
-            write(session, interrupted);
-        }
     }
 
     /** Returns whether the database is missing changes that this node already serves. */
@@ -432,22 +433,22 @@ final class DatabaseWorker {
      */
     private boolean awaitsGrant() {
         return status.finding().filter(one -> one.kind() == FindingKind.DATABASE_DENIED).isPresent()
-                && !isRecent(openedNanos, GRANT_CHECK);
+                && isOlderThan(GRANT_CHECK);
     }
 
     private void cycle(Session session) throws SQLException {
         // Discards the wake-up signals for work that is already done. They would only cause
         // needless queries.
         signal.drainPermits();
-        if (queue.isEmpty() && barriers.isEmpty() && !isHinted() && !closed) {
+        boolean hasWrites = !queue.isEmpty() && !status.hasFailed();
+        if (!hasWrites && !barriers.hasNew() && !freshness.isHinted() && !closing.isDone()) {
             pause(settings.poll());
         }
-        long hinted = hintsReceived.get();
-        long began = runtime.nanos();
+        DatabaseFreshness.Read read = freshness.beginRead();
         status.begins();
         storeCheck.repeatIfDue(session, applier.position());
-        barriers.begin();
-        List<Submission> group = queue.take();
+        Runnable wakeBarriers = barriers.begin();
+        List<Submission> group = nextGroup();
         if (group.stream().allMatch(one -> SubmissionQueue.isLocal(one.command()))) {
             applier.follow(session);
         }
@@ -458,30 +459,41 @@ final class DatabaseWorker {
             return;
         }
         status.rests();
-        hintsFollowed = hinted;
-        checkedNanos = began;
-        barriers.complete(applier.settled());
+        endRead(read);
+        afterApplying(wakeBarriers);
     }
 
     /**
-     * Returns why this node may lack configurations that other nodes have written. A cluster member
-     * that lags cannot rely on hints, because the same network fault may delay them.
+     * Takes the next commands. After a failure, they stay in the queue until a test write has
+     * succeeded.
      */
+    private List<Submission> nextGroup() {
+        return status.hasFailed() ? List.of() : queue.take();
+    }
+
+    /** Keeps this node current while its write waits for the lock of another session. */
+    private void readWhileLocked(Session session) throws SQLException {
+        status.waitsForLock();
+        DatabaseFreshness.Read read = freshness.beginRead();
+        Runnable wakeBarriers = barriers.begin();
+        applier.follow(session);
+        endRead(read);
+        afterApplying(wakeBarriers);
+    }
+
+    private void endRead(DatabaseFreshness.Read read) {
+        freshness.endRead(read, !status.hasFailed(), applier.settled());
+    }
+
+    private void afterApplying(Runnable task) {
+        var _ = applier.settled().whenComplete((_, _) -> task.run());
+    }
+
+    /** Returns why this node may lack configurations that other nodes have written. */
     Optional<Fault> incompleteReason() {
-        boolean isClusterMember = hints.isPresent();
-        if (isClusterMember && !isRecent(checkedNanos, LAG_MAX)) {
-            return Optional.of(status.refusal().orElse(DatabaseStatus.LAGGING));
-        }
-        return applier.isCurrent() && !isHinted() ? Optional.empty() : status.refusal();
-    }
-
-    private boolean isRecent(long nanos, Duration limit) {
-        return runtime.nanos() - nanos < limit.toNanos();
-    }
-
-    /** Returns whether another node has announced a change that this node has not read yet. */
-    private boolean isHinted() {
-        return hintsReceived.get() > hintsFollowed;
+        return applier.isCurrent() && freshness.isCurrent()
+                ? Optional.empty()
+                : Optional.of(status.refusal().orElse(DatabaseStatus.LAGGING));
     }
 
     /**
@@ -492,9 +504,10 @@ final class DatabaseWorker {
         try {
             if (!group.isEmpty()) {
                 writer.write(session, group);
-                hints.ifPresent(ChangeHints::send);
+                freshness.announceWrite();
             } else if (status.isStale()) {
-                ChangeLog.repeatWhileLocked(session, () -> ChangeLog.probe(session));
+                ChangeLog.repeatWhileLocked(
+                        session, () -> ChangeLog.probe(session), () -> readWhileLocked(session));
                 session.rollback();
                 if (guard.knownId() == DatabaseIdentity.NONE) {
                     DatabaseIdentity.assign(session);
@@ -529,7 +542,6 @@ final class DatabaseWorker {
             applier.follow(session);
             Fault fault = status.fails(SqlErrors.findingOf(e), takesNoWrites(connector.place(), e));
             writer.refuse(fault);
-            queue.refuse(fault);
         }
     }
 

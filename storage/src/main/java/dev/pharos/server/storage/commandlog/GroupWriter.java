@@ -8,6 +8,7 @@ import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.log.WaitRule;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.WrittenChange;
 import dev.pharos.server.storage.connection.Session;
@@ -15,7 +16,6 @@ import dev.pharos.server.storage.dialect.SqlErrors;
 import dev.pharos.server.storage.tables.FormalTable;
 import dev.pharos.server.storage.tables.Tables;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Writes groups of commands, each group in one transaction.
@@ -33,6 +34,9 @@ import java.util.concurrent.CompletableFuture;
 final class GroupWriter {
     private static final int ATTEMPTS_MAX = 5;
 
+    /** A content goes to its table, to the history and to the change log. */
+    private static final int COPIES = 3;
+
     private static final Fault CONNECTION_LOST =
             new Fault.Unavailable(
                     new Phrase("the connection to the database broke twice before the commit"),
@@ -41,6 +45,7 @@ final class GroupWriter {
     private final ChangeApplier applier;
     private final ChangeLog changes;
     private final DatabaseStatus status;
+    private final LockWait whileLocked;
 
     /** The commands that were taken from the queue and whose outcome is not known yet. */
     private volatile List<Submission> taken = List.of();
@@ -75,7 +80,14 @@ final class GroupWriter {
         }
     }
 
-    GroupWriter(ChangeApplier applier, ChangeLog changes, DatabaseStatus status) {
+    /** The work that runs between two attempts to get the lock of the change log. */
+    interface LockWait {
+        void run(Session session) throws SQLException;
+    }
+
+    GroupWriter(
+            ChangeApplier applier, ChangeLog changes, DatabaseStatus status, LockWait whileLocked) {
+        this.whileLocked = whileLocked;
         this.applier = applier;
         this.changes = changes;
         this.status = status;
@@ -112,19 +124,14 @@ final class GroupWriter {
     }
 
     /**
-     * Returns an error to each caller that has waited for {@code waited} or longer. If the command
-     * was already sent to the database, the error is {@code OutcomeUnknown}. Thread-safe.
+     * Fails the callers for which {@code refusal} returns a fault. If their commands were already
+     * sent to the database, the error is {@code OutcomeUnknown}. Thread-safe.
      */
-    synchronized void giveUp(Duration waited, long nowNanos) {
+    synchronized void expire(Function<WaitRule.Wait, Optional<Fault>> refusal) {
         for (Submission one : taken) {
-            long nanos = nowNanos - one.sinceNanos();
-            if (nanos >= waited.toNanos()) {
-                one.refuse(
-                        isSent
-                                ? new Fault.OutcomeUnknown(Duration.ofNanos(nanos))
-                                : status.refusal()
-                                        .orElse(Submission.overloaded(Duration.ofNanos(nanos))));
-            }
+            refusal.apply(one.waiting())
+                    .map(fault -> isSent ? status.unknownOutcome(one.waiting()) : fault)
+                    .ifPresent(one::refuse);
         }
     }
 
@@ -132,7 +139,7 @@ final class GroupWriter {
      * Removes and returns the unanswered commands after a rollback, so that they can be written
      * again.
      */
-    List<Submission> takeBack() {
+    synchronized List<Submission> takeBack() {
         List<Submission> all = taken.stream().filter(one -> !one.reply().isDone()).toList();
         taken = List.of();
         return all;
@@ -142,13 +149,6 @@ final class GroupWriter {
     void refuse(Fault fault) {
         taken.forEach(one -> one.refuse(fault));
         taken = List.of();
-    }
-
-    /** Refuses commands that have not been sent. */
-    synchronized void refuseUnsent(Fault fault) {
-        if (!isSent) {
-            refuse(fault);
-        }
     }
 
     private synchronized void take(List<Submission> group) {
@@ -192,7 +192,8 @@ final class GroupWriter {
         }
         for (int attempt = 1; ; attempt++) {
             try {
-                ChangeLog.repeatWhileLocked(session, () -> transact(session, group));
+                ChangeLog.repeatWhileLocked(
+                        session, () -> transact(session, group), () -> whileLocked.run(session));
                 return;
             } catch (SQLException e) {
                 if (SqlErrors.DUPLICATE.match(e) && attempt == 1) {
@@ -255,7 +256,8 @@ final class GroupWriter {
             revision += result.rows().size();
             results.add(result);
         }
-        status.asks();
+        long bytes = group.stream().mapToLong(one -> one.command().bytes()).sum();
+        status.sends(Session.transferTime(COPIES * bytes));
         if (!mayBeSent(group)) {
             session.rollback();
             writeAll(session, group.stream().filter(one -> !one.reply().isDone()).toList());

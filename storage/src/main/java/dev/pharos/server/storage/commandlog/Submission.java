@@ -13,8 +13,7 @@ import dev.pharos.core.config.ConfigCommand.UpdateNamespace;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.model.Phrase;
-import java.time.Duration;
+import dev.pharos.server.spi.log.WaitRule;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -24,14 +23,13 @@ import java.util.stream.Stream;
  * A command whose caller is waiting for the outcome.
  *
  * @param operation a unique id, used to look up whether the database has committed the command
- * @param sinceNanos the time at which the command was submitted
  * @param hasFailed whether an earlier attempt to commit the command ended with a broken connection
  */
 record Submission(
         ConfigCommand command,
         UUID operation,
         CompletableFuture<ConfigOutcome> reply,
-        long sinceNanos,
+        WaitRule.Wait waiting,
         boolean hasFailed) {
 
     private static final String RECEIPT = "the publication status of a change request";
@@ -41,23 +39,11 @@ record Submission(
      * during an attempt to commit the command.
      */
     Submission failed() {
-        return new Submission(command, operation, reply, sinceNanos, true);
+        return new Submission(command, operation, reply, waiting, true);
     }
 
     void refuse(Fault fault) {
         reply.completeExceptionally(new FaultException(fault));
-    }
-
-    /**
-     * Returns the fault for a command that has timed out in the queue, although the database works.
-     */
-    static Fault overloaded(Duration waited) {
-        return new Fault.Unavailable(
-                new Phrase(
-                                "writes are overloaded: this change has waited {millis} ms for"
-                                        + " other changes, and was not made")
-                        .with("millis", waited.toMillis()),
-                new Phrase("try again later, or publish less at once"));
     }
 
     List<?> targets() {

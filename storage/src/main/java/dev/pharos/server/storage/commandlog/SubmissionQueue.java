@@ -3,13 +3,15 @@ package dev.pharos.server.storage.commandlog;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
-import java.time.Duration;
+import dev.pharos.server.spi.log.WaitRule;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** A bounded queue of the commands that have not been sent to the database yet. Thread-safe. */
 final class SubmissionQueue {
@@ -85,28 +87,21 @@ final class SubmissionQueue {
         return group;
     }
 
-    /** Refuses the commands that have waited for {@code most} or longer. */
-    void expire(Duration most, long nowNanos) {
-        List<Submission> late = new ArrayList<>();
+    /** Refuses the commands for which {@code refusal} returns a fault. */
+    void expire(Function<WaitRule.Wait, Optional<Fault>> refusal) {
+        List<Runnable> answers = new ArrayList<>();
         synchronized (this) {
-            while (!waiting.isEmpty()
-                    && nowNanos - waiting.getFirst().sinceNanos() >= most.toNanos()) {
-                bytes -= waiting.getFirst().command().bytes();
-                late.add(waiting.removeFirst());
+            for (var all = waiting.iterator(); all.hasNext(); ) {
+                Submission one = all.next();
+                Optional<Fault> fault = refusal.apply(one.waiting());
+                if (fault.isPresent()) {
+                    all.remove();
+                    bytes -= one.command().bytes();
+                    answers.add(() -> one.refuse(fault.get()));
+                }
             }
         }
-        late.forEach(one -> one.refuse(Submission.overloaded(most)));
-    }
-
-    /** Refuses all queued commands. */
-    void refuse(Fault fault) {
-        List<Submission> all;
-        synchronized (this) {
-            all = List.copyOf(waiting);
-            waiting.clear();
-            bytes = 0;
-        }
-        all.forEach(one -> one.refuse(fault));
+        answers.forEach(Runnable::run);
     }
 
     /** Returns whether the command changes only this node's memory, and not the database. */

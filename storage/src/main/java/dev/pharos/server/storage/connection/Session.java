@@ -164,6 +164,11 @@ public final class Session implements AutoCloseable {
         connection.setNetworkTimeout(Runnable::run, (int) time.toMillis());
     }
 
+    /** Returns the longest time that a healthy network needs for this many bytes. */
+    public static Duration transferTime(long bytes) {
+        return Duration.ofMillis(bytes / BYTES_PER_MILLI);
+    }
+
     /** Runs a statement, and returns the number of rows that it matched. */
     public int update(String sql, @Nullable Object... values) throws SQLException {
         try (PreparedStatement statement = execute(sql, Arrays.asList(values), 0)) {
@@ -245,7 +250,7 @@ public final class Session implements AutoCloseable {
         List<String> selected = List.of();
         // The driver starts the timeout while the statement is still being transferred.
         int usual = connection.getNetworkTimeout();
-        long extra = usual == 0 ? 0 : WriteBatch.bytes(values) / BYTES_PER_MILLI;
+        long extra = usual == 0 ? 0 : transferTime(WriteBatch.bytes(values)).toMillis();
         waitAtMost(Duration.ofMillis(usual + extra));
         try (PreparedStatement statement = execute(together, values, 0)) {
             do {

@@ -96,10 +96,13 @@ public final class SqlErrors {
                     Set.of(1118, 1267, 1270, 1271, 1300, 1364, 1366, 3819, 3854, 3988),
                     Set.of("P0001", "54000"));
 
-    /** The server has ended the session, because of a shutdown or a timeout. */
+    /**
+     * The server has ended the session, because of a shutdown or a timeout. The MariaDB driver uses
+     * 1220 for a connection that is already closed.
+     */
     private static final Codes CLOSED =
             new Codes(
-                    Set.of(),
+                    Set.of(1053, 1220, 1927, 4031),
                     Set.of("57P01", "57P02", "57P03", "57P04", "57P05", "25P03", "25P04"));
 
     /** The driver or PgBouncer has refused a connection, for example because of its password. */
@@ -155,9 +158,9 @@ public final class SqlErrors {
         if (TOO_MANY_CONNECTIONS.match(e)) {
             return FindingKind.CONNECTIONS_EXHAUSTED;
         }
-        // A positive error code comes from the database server. Such a server is reachable,
+        // Any other positive error code comes from the database server. Such a server is reachable,
         // although it cannot be used.
-        return isOfConnection(e) && e.getErrorCode() <= 0
+        return CLOSED.match(e) || (isOfConnection(e) && e.getErrorCode() <= 0)
                 ? FindingKind.DATABASE_UNREACHABLE
                 : FindingKind.DATABASE_UNUSABLE;
     }

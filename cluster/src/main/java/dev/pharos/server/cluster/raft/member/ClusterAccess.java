@@ -1,6 +1,6 @@
 package dev.pharos.server.cluster.raft.member;
 
-import dev.pharos.server.cluster.membership.NoLeaderReason;
+import dev.pharos.core.model.Fault;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.util.function.Supplier;
 
@@ -9,4 +9,4 @@ import java.util.function.Supplier;
  *
  * @param noLeader supplies the explanation why there is currently no leader
  */
-public record ClusterAccess(PeerNetwork network, Supplier<NoLeaderReason> noLeader) {}
+public record ClusterAccess(PeerNetwork network, Supplier<Fault> noLeader) {}

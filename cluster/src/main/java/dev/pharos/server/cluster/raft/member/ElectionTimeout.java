@@ -1,135 +1,132 @@
 package dev.pharos.server.cluster.raft.member;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.raft.rpc.SilenceLimits;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adjusts the election timeout in two situations.
+ * Decides how long a member waits for a silent leader, and how long a leader waits for a silent
+ * majority. JRaft asks for these limits at each of its checks.
  *
  * <ul>
- *   <li>The timeout gets shorter when the connection to the leader breaks. This usually means that
- *       the leader's process has ended, so there is no point in waiting for it.
- *   <li>The timeout gets longer when heartbeats of a reachable leader are repeatedly late, as on an
- *       overloaded machine. With the normal timeout, one election would follow another.
+ *   <li>A recent pause of this node is added to each limit, because the node could not receive
+ *       messages during the pause.
+ *   <li>A broken connection shortens the limit. It usually means that the other process has ended,
+ *       so there is no point in waiting.
  * </ul>
  *
- * <p>A short timeout cannot remove a leader that a majority still reaches. An election needs a
+ * <p>A short limit cannot remove a leader that a majority still reaches. An election needs a
  * successful pre-vote, and a member refuses the pre-vote while it receives the leader's heartbeats.
+ * Thread-safe.
  */
-public final class ElectionTimeout implements PeerNetwork.ReachabilityListener {
+public final class ElectionTimeout implements SilenceLimits, PeerNetwork.ReachabilityListener {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
-    /**
-     * The timeout is divided by this number when the connection to the leader breaks. The result is
-     * one heartbeat interval, so it can also run out while the leader is alive.
-     */
-    private static final int BROKEN_DIVISOR = 5;
-
-    private static final int BUSY_FACTOR_MAX = 4;
-
-    /** An increased timeout is halved again after this much time without late heartbeats. */
-    static final Duration CALM = Duration.ofMinutes(1);
+    /** The limit, and the interval of the checks, after the connection to the leader has broken. */
+    static final Duration BROKEN = Duration.ofMillis(40);
 
     private final NodeRuntime runtime;
     private final LeaderTracker leaderTracker;
-    private final Duration usual;
-    private final Consumer<Duration> target;
-    private volatile @Nullable LeaderTerm lost;
-    private int busyFactor = 1;
-    private @Nullable Long missedMillis;
+    private final RaftMemberSettings settings;
+    private final Consumer<Duration> checkInterval;
+    private final Deque<Sample> samples = new ArrayDeque<>();
 
-    /** Creates the instance. {@code target} is called to apply each new timeout, and may block. */
+    /** The leader whose connection has just broken. */
+    private final AtomicReference<@Nullable LeaderTerm> lost = new AtomicReference<>();
+
+    /** The total length of this node's pauses, at one moment. */
+    private record Sample(long awakeNanos, long pausedNanos) {}
+
+    /**
+     * Creates the instance. {@code checkInterval} sets the interval of JRaft's checks, and may
+     * block.
+     */
     public ElectionTimeout(
             NodeRuntime runtime,
             LeaderTracker leaderTracker,
-            Duration usual,
-            Consumer<Duration> target) {
+            RaftMemberSettings settings,
+            Consumer<Duration> checkInterval) {
         this.runtime = runtime;
         this.leaderTracker = leaderTracker;
-        this.usual = usual;
-        this.target = target;
+        this.settings = settings;
+        this.checkInterval = checkInterval;
+    }
+
+    @Override
+    public Duration ofLeader(long term) {
+        // A higher term means that an election has begun. The candidate gets the usual time.
+        LeaderTerm broken = lost.get();
+        return broken != null && broken.term() >= term
+                ? BROKEN
+                : settings.electionTimeout().plus(recentPause());
     }
 
     /**
-     * Called in two cases: this node is a follower and the heartbeats of a reachable leader were
-     * late, or this node is the leader and a majority did not answer in time.
+     * A leader waits longer than a follower. While most followers stall, no other leader can be
+     * elected anyway.
      */
-    public synchronized void onMissedLeader() {
-        long now = runtime.steadyMillis();
-        if (missedMillis != null
-                && now - missedMillis < CALM.toMillis()
-                && busyFactor < BUSY_FACTOR_MAX) {
-            busyFactor *= 2;
-            LOG.info(
-                    "Raft heartbeats are late, so this node now waits longer before it starts an"
-                            + " election: timeout={}",
-                    usual.multipliedBy(busyFactor));
-            setTimeout();
-        }
-        missedMillis = now;
-        runtime.after(CALM, runtime.tasks(), () -> shorten(now));
+    @Override
+    public Duration ofMajority() {
+        Duration limit =
+                leaderTracker.lacksMajority()
+                        ? settings.heartbeatInterval()
+                        : settings.electionTimeout();
+        return limit.multipliedBy(2).plus(recentPause());
     }
 
-    private synchronized void shorten(long missedBefore) {
-        if (busyFactor > 1 && Long.valueOf(missedBefore).equals(missedMillis)) {
-            busyFactor /= 2;
-            setTimeout();
-            runtime.after(CALM, runtime.tasks(), () -> shorten(missedBefore));
+    /** Returns the length of the pauses that have ended within about one election timeout. */
+    private Duration recentPause() {
+        synchronized (samples) {
+            long awake = runtime.awakeNanos();
+            Sample now = new Sample(awake, runtime.nanos() - awake);
+            samples.addLast(now);
+            Sample base = samples.removeFirst();
+            while (!samples.isEmpty()
+                    && awake - samples.getFirst().awakeNanos
+                            >= settings.electionTimeout().toNanos()) {
+                base = samples.removeFirst();
+            }
+            samples.addFirst(base);
+            return Duration.ofNanos(Math.max(0, now.pausedNanos - base.pausedNanos));
         }
     }
 
     @Override
     public void changed(NodeId peer, boolean reached) {
-        Optional<LeaderTerm> now =
-                leaderTracker.leader().filter(leader -> leader.id().equals(peer));
-        if (now.isEmpty() || leaderTracker.leads()) {
+        Optional<LeaderTerm> leader =
+                leaderTracker
+                        .leader()
+                        .or(() -> Optional.ofNullable(lost.get()))
+                        .filter(one -> one.id().equals(peer));
+        if (leader.isEmpty() || leaderTracker.leads()) {
             return;
         }
-        lost = reached ? null : now.get();
+        lost.set(reached ? null : leader.get());
         if (!reached) {
             LOG.info("lost the connection to the leader: leader={}", peer);
-            runtime.after(usual, runtime.tasks(), () -> restoreTimeout(now.get()));
+            runtime.after(settings.electionTimeout(), runtime.tasks(), () -> forget(leader.get()));
         }
-        updateTimeout();
+        runtime.tasks().execute(this::updateInterval);
     }
 
-    /** Called when the leader has changed, or when there is no longer a leader. */
-    public void onLeaderChange() {
-        LeaderTerm before = lost;
-        if (before != null
-                && leaderTracker.leader().filter(now -> !now.equals(before)).isPresent()) {
-            restoreTimeout(before);
+    private void forget(LeaderTerm leader) {
+        if (lost.compareAndSet(leader, null)) {
+            updateInterval();
         }
     }
 
-    /**
-     * Restores the normal election timeout, which was shortened when the connection to the leader
-     * broke. Called when a new leader is elected, or at the latest after one normal timeout.
-     */
-    private void restoreTimeout(LeaderTerm before) {
-        if (before.equals(lost)) {
-            lost = null;
-            updateTimeout();
-        }
-    }
-
-    private void updateTimeout() {
-        runtime.tasks().execute(this::setTimeout);
-    }
-
-    /**
-     * Applies the current timeout. The method is synchronized so that an older value cannot
-     * overwrite a newer value.
-     */
-    private synchronized void setTimeout() {
-        Duration busy = usual.multipliedBy(busyFactor);
-        target.accept(lost == null ? busy : busy.dividedBy(BROKEN_DIVISOR));
+    /** Is synchronized, so that an older interval cannot overwrite a newer interval. */
+    private synchronized void updateInterval() {
+        checkInterval.accept(lost.get() == null ? settings.heartbeatInterval() : BROKEN);
     }
 }

@@ -1,7 +1,8 @@
 package dev.pharos.server.cluster.raft.member;
 
+import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.cluster.membership.NoLeaderReason;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import java.util.List;
 import java.util.Optional;
@@ -20,12 +21,17 @@ import org.slf4j.LoggerFactory;
 public final class LeaderTracker {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
+    private static final Fault STANDALONE =
+            new Fault.NoLeader(
+                    new Phrase("this standalone node cannot write to its Raft log at the moment"),
+                    new Phrase("try again in a moment"));
+
     private final NodeRuntime runtime;
     private final NodeId self;
     private final Optional<ClusterAccess> cluster;
     private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> leadershipEndListeners = new CopyOnWriteArrayList<>();
-    private final List<Runnable> missListeners = new CopyOnWriteArrayList<>();
+
     private volatile @Nullable LeaderTerm leader;
     private volatile boolean leads;
     private volatile long lastLedMillis;
@@ -62,9 +68,16 @@ public final class LeaderTracker {
         return cluster.filter(all -> all.network().reaches(other)).isPresent();
     }
 
-    /** Returns why no leader accepts entries, and how long a command should wait for a leader. */
-    public NoLeaderReason noLeader() {
-        return cluster.map(all -> all.noLeader().get()).orElse(NoLeaderReason.STANDALONE);
+    /** Returns why no leader accepts entries. */
+    public Fault noLeader() {
+        return cluster.map(all -> all.noLeader().get()).orElse(STANDALONE);
+    }
+
+    /** Returns whether so many connections are broken that this node cannot reach a majority. */
+    boolean lacksMajority() {
+        List<NodeId> all = members;
+        long missing = all.stream().filter(one -> !one.equals(self) && !reaches(one)).count();
+        return missing > 0 && 2 * missing >= all.size();
     }
 
     /**
@@ -110,24 +123,6 @@ public final class LeaderTracker {
      */
     public void onEnd(Runnable run) {
         leadershipEndListeners.add(run);
-    }
-
-    /**
-     * Registers a callback for the case that a leader loses its role through a heartbeat timeout,
-     * although it is still reachable. The callback runs in the background.
-     */
-    public void onMissed(Runnable run) {
-        missListeners.add(run);
-    }
-
-    /**
-     * Called when the leader loses its role because of a timeout. Call this before {@link
-     * #clearLeader}, while the old leader is still known.
-     */
-    public void timedOut() {
-        if (reachableLeader().isPresent()) {
-            missListeners.forEach(runtime.tasks()::execute);
-        }
     }
 
     public void changed() {

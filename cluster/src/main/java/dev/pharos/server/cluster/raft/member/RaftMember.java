@@ -25,6 +25,7 @@ import dev.pharos.server.cluster.raft.rpc.LibraryNode;
 import dev.pharos.server.cluster.raft.rpc.RaftReplyContext;
 import dev.pharos.server.cluster.raft.rpc.RaftRpcClient;
 import dev.pharos.server.cluster.raft.rpc.RaftTransport;
+import dev.pharos.server.cluster.raft.rpc.SilenceLimits;
 import dev.pharos.server.cluster.raft.rpc.SnapshotWatchdog;
 import dev.pharos.server.cluster.raft.storage.Disk;
 import dev.pharos.server.cluster.raft.storage.LogException;
@@ -57,13 +58,7 @@ public final class RaftMember implements AutoCloseable {
     private static final int SENDERS = 2;
 
     /** The number of election timeouts after which a message counts as lost and is sent again. */
-    private static final long TIMEOUT_FACTOR = 4;
-
-    /**
-     * The number of heartbeats that a leader sends per election timeout. JRaft's default is ten,
-     * but heartbeats are the largest cost of an idle cluster.
-     */
-    public static final int HEARTBEATS = 5;
+    private static final long TIMEOUT_FACTOR = 2;
 
     /**
      * How often JRaft scans for read barriers that a loaded snapshot has satisfied. Applied entries
@@ -94,7 +89,8 @@ public final class RaftMember implements AutoCloseable {
             LogStorage storage,
             Disk disk,
             RaftTransport transport,
-            VoteStorage.Listener votes) {}
+            VoteStorage.Listener votes,
+            SilenceLimits limits) {}
 
     private RaftMember(
             LibraryNode node, RaftStorageFactory raftStorageFactory, RaftMemberSettings settings) {
@@ -136,7 +132,8 @@ public final class RaftMember implements AutoCloseable {
             dependencies.transport().serve(member.node, votes);
             // Enable elections only now. Otherwise JRaft could elect a leader and apply new entries
             // while old entries are still being replayed.
-            member.expectLeader(settings.electionTimeout());
+            options.setLimits(dependencies.limits());
+            member.checkLeaderEvery(settings.heartbeatInterval());
             return member;
         } catch (IOException e) {
             member.close();
@@ -247,22 +244,14 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Sets the election timeout: how long this member waits for a silent leader before it asks for
-     * votes. Blocks.
-     *
-     * <p>A timeout below the configured value also shortens the random election delay.
-     *
-     * <p>A timeout above the configured value does not slow down this member's heartbeats, as it
-     * normally would in JRaft. The other members still expect heartbeats at the usual rate.
+     * Sets the interval at which JRaft checks whether the leader is silent. JRaft adds a random
+     * delay, which shrinks with the interval. Blocks.
      */
-    public void expectLeader(Duration within) {
-        Duration usual = settings.electionTimeout();
-        long heartbeats = Math.max(HEARTBEATS, within.dividedBy(usual.dividedBy(HEARTBEATS)));
-        long delayMillis = settings.electionDelayMax().toMillis();
-        long delay = Math.min(delayMillis, delayMillis * within.toMillis() / usual.toMillis());
-        node.getRaftOptions().setMaxElectionDelayMs(Math.toIntExact(delay));
-        node.getRaftOptions().setElectionHeartbeatFactor(Math.toIntExact(heartbeats));
-        node.resetElectionTimeoutMs(Math.toIntExact(within.toMillis()));
+    public void checkLeaderEvery(Duration interval) {
+        long delayMax = settings.electionDelayMax().toMillis();
+        long delay = delayMax * interval.toMillis() / settings.heartbeatInterval().toMillis();
+        node.getRaftOptions().setMaxElectionDelayMs(Math.toIntExact(Math.min(delay, delayMax)));
+        node.resetElectionTimeoutMs(Math.toIntExact(interval.toMillis()));
     }
 
     /** Starts an election immediately, unless this member is the leader. Blocks. */
@@ -435,9 +424,9 @@ public final class RaftMember implements AutoCloseable {
                         SENDERS, "pharos-raft-send", PROPOSALS_MAX, true));
         RaftOptions raft = options.getRaftOptions();
         // JRaft reads this option once at startup, as the interval of its read barrier scan.
-        // expectLeader() then sets the real election delay.
+        // checkLeaderEvery() then sets the real election delay.
         raft.setMaxElectionDelayMs(READ_SCAN_MILLIS);
-        raft.setElectionHeartbeatFactor(HEARTBEATS);
+        raft.setElectionHeartbeatFactor(settings.heartbeats());
         raft.setSync(true);
         raft.setSyncMeta(true);
         raft.setDisruptorBufferSize(PROPOSALS_MAX);

@@ -23,6 +23,14 @@ public record RaftMemberSettings(
         Path folder,
         Duration electionTimeout,
         Duration electionDelayMax) {
+    /**
+     * Heartbeats also keep the followers current, so a long election timeout must not slow them
+     * down.
+     */
+    private static final long HEARTBEAT_MILLIS_MAX = 200;
+
+    private static final int HEARTBEATS_MIN = 5;
+
     public RaftMemberSettings {
         founders = List.copyOf(founders);
     }
@@ -37,6 +45,18 @@ public record RaftMemberSettings(
     /** Returns the settings for work on the files of a member that is not running. */
     public static RaftMemberSettings stopped(String self, Path folder) {
         return new RaftMemberSettings(self, List.of(self), folder, Duration.ZERO, Duration.ZERO);
+    }
+
+    /** Returns the number of heartbeats that a leader sends per election timeout. */
+    int heartbeats() {
+        return Math.toIntExact(
+                Math.max(
+                        HEARTBEATS_MIN,
+                        Math.ceilDiv(electionTimeout.toMillis(), HEARTBEAT_MILLIS_MAX)));
+    }
+
+    public Duration heartbeatInterval() {
+        return electionTimeout.dividedBy(heartbeats());
     }
 
     public Path log() {

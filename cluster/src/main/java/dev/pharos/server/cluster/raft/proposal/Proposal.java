@@ -8,6 +8,7 @@ import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.log.CommitHandler;
+import dev.pharos.server.spi.log.WaitRule;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -18,10 +19,11 @@ public final class Proposal<T extends Outcome> {
     private final byte[] command;
 
     private final CompletableFuture<T> reply = new CompletableFuture<>();
-    private volatile long sinceMillis;
+    private final WaitRule.Wait waiting;
 
     /** Encodes the command on the caller's thread. */
-    public Proposal(Command<T> command, Subjects subjects) {
+    public Proposal(Command<T> command, Subjects subjects, WaitRule.Wait waiting) {
+        this.waiting = waiting;
         this.command = CommandBatchCodec.encode(command, subjects);
     }
 
@@ -29,13 +31,12 @@ public final class Proposal<T extends Outcome> {
         return command;
     }
 
-    /** Sets the time at which the proposal was queued, in milliseconds of the steady clock. */
-    void waitsSince(long millis) {
-        sinceMillis = millis;
+    WaitRule.Wait waiting() {
+        return waiting;
     }
 
-    long sinceMillis() {
-        return sinceMillis;
+    boolean isAnswered() {
+        return reply.isDone();
     }
 
     public CompletionStage<T> reply() {

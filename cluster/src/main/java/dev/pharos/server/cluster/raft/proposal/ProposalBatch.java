@@ -5,13 +5,14 @@ import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.codec.ProposalId;
-import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.log.WaitRule;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The proposals that share one Raft log entry. The batch tracks the entry until its callers have an
@@ -21,36 +22,41 @@ import java.util.function.LongPredicate;
  * is sent in term 5, and term 6 begins. This node applies all entries up to the end of term 5, and
  * the entry is not among them. Then the entry is certainly lost, and can safely be sent again.
  *
- * <p>Thread-safe.
+ * <p>Any thread may report a result. Only the thread that runs the {@link ProposalQueue} may send
+ * the entry or fail its callers.
  */
 public final class ProposalBatch {
     private final ProposalId proposal;
-    private final List<Proposal<?>> proposals;
-    private final NodeRuntime runtime;
-    private final long createdMillis;
-    private final ByteBuffer bytes;
-    private final AtomicReference<Stage> stage = new AtomicReference<>(new Stage.Waiting());
-    private volatile NodeRuntime.Timer timeout = () -> {};
+    private final WaitRule rule;
+    private final AtomicReference<Stage> stage = new AtomicReference<>(new Stage.Waiting(""));
+    private volatile List<Proposal<?>> proposals;
+    private volatile ByteBuffer bytes;
 
     private sealed interface Stage {
-        /** The entry is waiting to be sent, and is certainly not in any log. */
-        record Waiting() implements Stage {}
+        /**
+         * The entry is waiting to be sent, and is certainly not in any log.
+         *
+         * @param rejection the reason that the leader gave for rejecting the last attempt, or an
+         *     empty text
+         */
+        record Waiting(String rejection) implements Stage {}
 
         /** The entry was sent to the leader of {@code term}, and may be in the log. */
-        record Sent(long term, boolean overdue, boolean unanswered) implements Stage {}
+        record Sent(long term, boolean unanswered) implements Stage {}
 
         /** No caller waits for the entry any more. */
         record Ended() implements Stage {}
     }
 
-    ProposalBatch(ProposalId proposal, List<Proposal<?>> proposals, NodeRuntime runtime) {
+    ProposalBatch(ProposalId proposal, List<Proposal<?>> proposals, WaitRule rule) {
         this.proposal = proposal;
         this.proposals = List.copyOf(proposals);
-        this.runtime = runtime;
-        this.createdMillis = runtime.steadyMillis();
-        this.bytes =
-                CommandBatchCodec.entry(
-                        proposal, proposals.stream().map(Proposal::command).toList());
+        this.rule = rule;
+        this.bytes = encode(proposal, proposals);
+    }
+
+    private static ByteBuffer encode(ProposalId id, List<Proposal<?>> proposals) {
+        return CommandBatchCodec.entry(id, proposals.stream().map(Proposal::command).toList());
     }
 
     ProposalId proposal() {
@@ -71,10 +77,6 @@ public final class ProposalBatch {
         return proposals.size();
     }
 
-    long createdMillis() {
-        return createdMillis;
-    }
-
     boolean waits() {
         return stage.get() instanceof Stage.Waiting;
     }
@@ -84,11 +86,21 @@ public final class ProposalBatch {
     }
 
     /**
-     * Returns whether the entry was sent and has timed out, so that its callers were told that the
-     * outcome is unknown.
+     * Returns the leader's reason for rejecting the entry, while the entry waits for its next
+     * attempt.
      */
-    boolean isOverdue() {
-        return stage.get() instanceof Stage.Sent sent && sent.overdue;
+    Optional<Fault> rejection() {
+        return stage.get() instanceof Stage.Waiting(String text) && !text.isEmpty()
+                ? Optional.of(
+                        new Fault.Unavailable(
+                                ForeignText.of(text), new Phrase("try again in a moment")))
+                : Optional.empty();
+    }
+
+    /** Returns whether the entry has been in flight for longer than the write timeout. */
+    boolean hangs() {
+        return stage.get() instanceof Stage.Sent
+                && rule.isOver(proposals.getLast().waiting(), false);
     }
 
     boolean isSentBefore(long term) {
@@ -98,38 +110,35 @@ public final class ProposalBatch {
     /**
      * Marks the entry as sent, which means that it may be in the log from now on. Returns false if
      * the entry was already sent, or if no caller waits for it any more.
+     *
+     * <p>A command whose caller has already got an error is first removed from the entry, because a
+     * refused command must never take effect.
      */
     boolean send(long term) {
         Stage now = stage.get();
-        return now instanceof Stage.Waiting
-                && stage.compareAndSet(now, new Stage.Sent(term, false, false));
+        if (!(now instanceof Stage.Waiting) || isAbandoned()) {
+            return false;
+        }
+        if (proposals.stream().anyMatch(Proposal::isAnswered)) {
+            List<Proposal<?>> awaited =
+                    proposals.stream().filter(one -> !one.isAnswered()).toList();
+            proposals = awaited;
+            bytes = encode(proposal, awaited);
+        }
+        return stage.compareAndSet(now, new Stage.Sent(term, false));
     }
 
     /**
-     * Handles the leader's answer for the given term. Returns true if the entry must be sent again
-     * to another leader. That leader may not be known yet.
+     * Handles the answer of the leader of {@code term}. Does nothing if the entry was last sent in
+     * another term.
      */
-    public boolean handleResult(ProposalResult result, long term) {
+    void handleResult(ProposalResult result, long term) {
         switch (result.kind()) {
             case COMMITTED -> {} // Callers are answered when this node applies the entry.
-            case NOT_LEADER -> notAppended(term);
-            case REFUSED ->
-                    refuse(
-                            term,
-                            new Fault.Unavailable(
-                                    ForeignText.of(result.text()),
-                                    new Phrase("try again in a moment")));
-            case UNKNOWN -> markUnanswered(term);
+            case NOT_LEADER, REFUSED ->
+                    changeIfSent(sent -> sent == term, new Stage.Waiting(result.text()));
+            case UNKNOWN -> changeIfSent(sent -> sent == term, new Stage.Sent(term, true));
         }
-        return result.kind() == ProposalResult.Kind.NOT_LEADER;
-    }
-
-    /**
-     * Queues the entry to be sent again, because the leader of {@code term} has certainly not
-     * appended it. Does nothing if the entry was last sent in another term.
-     */
-    public void notAppended(long term) {
-        changeIfSent(sent -> sent == term, ProposalBatch::waitingAgain);
     }
 
     /**
@@ -137,60 +146,7 @@ public final class ProposalBatch {
      * Call this only if the entry is certainly not in the Raft log.
      */
     void retrySentBefore(long term) {
-        changeIfSent(sent -> sent < term, ProposalBatch::waitingAgain);
-    }
-
-    /** Records that the leader of {@code term} will not send an answer about this entry. */
-    public void markUnanswered(long term) {
-        changeIfSent(sent -> sent == term, ProposalBatch::withoutAnswer);
-    }
-
-    private static Stage withoutAnswer(Stage.Sent sent) {
-        return sent.overdue ? new Stage.Ended() : new Stage.Sent(sent.term, false, true);
-    }
-
-    /**
-     * Starts the timeout of this batch. On timeout, the callers get {@code OutcomeUnknown} if the
-     * entry was sent to a leader, and {@code notSent} otherwise.
-     */
-    void startTimeout(Duration time, Fault notSent, Runnable then) {
-        timeout =
-                runtime.after(
-                        time,
-                        runtime.tasks(),
-                        () -> {
-                            overdue(notSent);
-                            then.run();
-                        });
-    }
-
-    /**
-     * If the entry has been sent, tells its callers now that the outcome is unknown, instead of
-     * waiting for the timeout.
-     */
-    void endWait(Fault notSent) {
-        if (stage.get() instanceof Stage.Sent sent && !sent.overdue) {
-            overdue(notSent);
-        }
-    }
-
-    private void overdue(Fault notSent) {
-        Stage before =
-                stage.getAndUpdate(
-                        now ->
-                                now instanceof Stage.Sent sent && !sent.unanswered
-                                        ? new Stage.Sent(sent.term, true, false)
-                                        : new Stage.Ended());
-        if (before instanceof Stage.Waiting) {
-            refuse(notSent);
-        } else if (before instanceof Stage.Sent) {
-            refuse(new Fault.OutcomeUnknown(waited()));
-        }
-    }
-
-    /** Cancels the timeout, after the entry has been applied or has failed. */
-    void cancelTimeout() {
-        timeout.cancel();
+        changeIfSent(sent -> sent < term, new Stage.Waiting(""));
     }
 
     /**
@@ -202,50 +158,44 @@ public final class ProposalBatch {
     }
 
     /**
-     * Finishes this batch with an error. The callers get {@code fault} if the entry was not sent,
-     * and {@code OutcomeUnknown} if it was sent.
+     * Fails the callers whose wait is over. They get {@code cause} if the entry is certainly not in
+     * the log, and {@code OutcomeUnknown} otherwise.
+     *
+     * <p>A batch without callers ends, unless the leader is still working on its entry. So entries
+     * do not pile up in a log that hangs.
      */
-    void fail(Fault fault) {
-        Stage before = stage.getAndSet(new Stage.Ended());
-        if (before instanceof Stage.Waiting) {
-            refuse(fault);
-        } else if (before instanceof Stage.Sent) {
-            refuse(new Fault.OutcomeUnknown(waited(), fault.phrase()));
+    void expire(Predicate<WaitRule.Wait> isOver, Supplier<Fault> cause) {
+        Stage now = stage.get();
+        if (now instanceof Stage.Ended) {
+            return;
+        }
+        for (Proposal<?> one : proposals) {
+            if (!one.isAnswered() && isOver.test(one.waiting())) {
+                one.refuse(
+                        now instanceof Stage.Waiting
+                                ? cause.get()
+                                : new Fault.OutcomeUnknown(
+                                        rule.elapsed(one.waiting()), cause.get().phrase()));
+            }
+        }
+        boolean isAtLeader = now instanceof Stage.Sent sent && !sent.unanswered;
+        if (!isAtLeader && isAbandoned()) {
+            stage.set(new Stage.Ended());
         }
     }
 
-    /**
-     * Fails the callers with {@code fault}, because the leader of {@code term} has refused the
-     * entry. Does nothing if the entry has already been sent again in another term.
-     */
-    public void refuse(long term, Fault fault) {
-        notAppended(term);
-        if (waits()) {
-            fail(fault);
-        }
+    /** Fails all callers as {@link #expire} does, and ends this batch. */
+    void fail(Fault cause) {
+        expire(_ -> true, () -> cause);
+        stage.set(new Stage.Ended());
     }
 
-    private static Stage waitingAgain(Stage.Sent sent) {
-        return sent.overdue ? new Stage.Ended() : new Stage.Waiting();
+    private boolean isAbandoned() {
+        return proposals.stream().allMatch(Proposal::isAnswered);
     }
 
-    /**
-     * Applies {@code next} to the stage of this batch, but only if the entry has been sent and its
-     * term matches {@code term}.
-     */
-    private void changeIfSent(LongPredicate term, Function<Stage.Sent, Stage> next) {
+    private void changeIfSent(LongPredicate term, Stage next) {
         stage.updateAndGet(
-                now ->
-                        now instanceof Stage.Sent sent && term.test(sent.term)
-                                ? next.apply(sent)
-                                : now);
-    }
-
-    private void refuse(Fault fault) {
-        proposals.forEach(one -> one.refuse(fault));
-    }
-
-    private Duration waited() {
-        return Duration.ofMillis(runtime.steadyMillis() - createdMillis);
+                now -> now instanceof Stage.Sent sent && term.test(sent.term) ? next : now);
     }
 }

@@ -52,12 +52,17 @@ public final class ProposalForwarder implements PeerNetwork.MessageHandler {
     }
 
     /**
-     * Starts to accept entries from other nodes. {@code changed} runs whenever a node becomes
-     * reachable or unreachable.
+     * Starts to accept entries from other nodes. {@code onReach} runs whenever a node becomes
+     * reachable.
      */
-    public void serve(Runnable changed) {
+    public void serve(Runnable onReach) {
         network.handle(PeerNetwork.Topic.FORWARD, this);
-        network.addListener((_, _) -> changed.run());
+        network.addListener(
+                (_, isReached) -> {
+                    if (isReached) {
+                        onReach.run();
+                    }
+                });
     }
 
     public void send(

@@ -3,12 +3,13 @@ package dev.pharos.server.cluster.raft.proposal;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ProposalId;
-import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.member.LeaderTerm;
 import dev.pharos.server.cluster.raft.member.LeaderTracker;
 import dev.pharos.server.metrics.Histogram;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
-import java.time.Duration;
+import dev.pharos.server.spi.log.WaitRule;
+import dev.pharos.server.spi.log.WaitTimer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jctools.queues.MpscArrayQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -33,24 +35,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The queue has no thread of its own. Entries are sent by the threads that add a command or
  * complete an entry, one thread at a time.
  *
- * <p>While there is no leader, unsent commands wait briefly for an election, and are then refused.
- * They wait longer if a leader is expected soon, for example while a cluster forms.
+ * <p>While commands wait, a periodic check applies the {@link WaitRule}, and sends rejected entries
+ * again.
  */
 public final class ProposalQueue {
-    /**
-     * How long unsent commands wait while there is no leader. A new leader is often elected within
-     * this time.
-     */
-    static final long HOLD_MILLIS = 400;
-
-    /**
-     * After this much time without a leader, callers stop waiting for entries that were already
-     * sent.
-     */
-    private static final long GIVE_UP_MILLIS = 1_500;
-
-    /** The pause before a failed attempt is retried. */
-    static final Duration RETRY = Duration.ofMillis(20);
 
     private static final int IN_FLIGHT_MAX = 2;
     private static final int COMMANDS_MAX = 1 << 10;
@@ -60,7 +48,7 @@ public final class ProposalQueue {
                     new Phrase("the replicated log cannot commit writes at the moment"),
                     new Phrase("try again in a moment"));
 
-    private final NodeRuntime runtime;
+    private final LogProgress progress;
     private final Limits limits;
     private final WriteAvailability availability;
     private final LeaderTracker leaderTracker;
@@ -72,8 +60,11 @@ public final class ProposalQueue {
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicInteger runs = new AtomicInteger();
 
-    /** Whether {@link #scheduleRun} has scheduled a call of {@link #run}. */
-    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final WaitTimer timer;
+    private final AtomicBoolean isCheckDue = new AtomicBoolean();
+
+    /** The term in which a barrier is finding out the outcomes of older entries, or 0. */
+    private final AtomicLong resolvingTerm = new AtomicLong();
 
     private final Map<Long, ProposalBatch> awaited = new ConcurrentHashMap<>();
     private volatile long appliedTerm;
@@ -82,13 +73,12 @@ public final class ProposalQueue {
 
     /**
      * The entries that were sent to the leader and have no result yet. Only the thread inside
-     * {@link #run} may use this list, {@link #delay}, {@link #made} and {@link #blockedSince}.
+     * {@link #run} may use this list, {@link #delay} and {@link #made}.
      */
     private final List<ProposalBatch> inFlight = new ArrayList<>();
 
     private final BatchDelay delay;
     private long made;
-    private long blockedSince = -1;
 
     /**
      * Sends entries to the leader, which may be this node or another node. Implementations must not
@@ -106,10 +96,8 @@ public final class ProposalQueue {
      * @param bytes the maximum total size of the waiting commands
      * @param size the maximum size of one command, so that an entry fits into a message between
      *     nodes
-     * @param timeout the time after which a caller is told that the outcome of its command is
-     *     unknown
      */
-    public record Limits(int commands, long bytes, long size, Duration timeout) {}
+    public record Limits(int commands, long bytes, long size) {}
 
     /**
      * Creates an empty queue.
@@ -120,14 +108,15 @@ public final class ProposalQueue {
             NodeRuntime runtime,
             Limits limits,
             WriteAvailability availability,
-            LeaderTracker leaderTracker,
+            LogProgress progress,
             ReadIndexBarrier barrier,
             Sender sender,
             Histogram batches) {
-        this.runtime = runtime;
+        this.progress = progress;
+        this.timer = new WaitTimer(runtime, this::check);
         this.limits = limits;
         this.availability = availability;
-        this.leaderTracker = leaderTracker;
+        this.leaderTracker = progress.leaderTracker;
         this.barrier = barrier;
         this.sender = sender;
         this.batches = batches;
@@ -153,7 +142,6 @@ public final class ProposalQueue {
             proposal.refuse(new Fault.Busy(new Phrase("log (bytes)"), limits.bytes()));
             return;
         }
-        proposal.waitsSince(runtime.steadyMillis());
         if (!waiting.offerIfBelowThreshold(proposal, limits.commands())) {
             waitingBytes.addAndGet(-size);
             proposal.refuse(new Fault.Busy(new Phrase("log"), limits.commands()));
@@ -200,7 +188,7 @@ public final class ProposalQueue {
      */
     public void retrySentBefore(long term) {
         appliedTerm = Math.max(appliedTerm, term);
-        run();
+        check();
     }
 
     /**
@@ -227,53 +215,78 @@ public final class ProposalQueue {
         }
     }
 
+    /** Works like {@link #run}, and also ends overdue waits and sends rejected entries again. */
+    public void check() {
+        isCheckDue.set(true);
+        run();
+    }
+
     private void sendOrRefuse() {
+        boolean isCheck = isCheckDue.getAndSet(false);
         resolveKnownOutcomes();
-        Optional<LeaderTerm> leader = leaderTracker.reachableLeader();
-        Fault now = refusal(leader);
-        if (now != null) {
-            if (leaderTracker.isStandalone() && availability.isFull()) {
-                inFlight.forEach(batch -> batch.endWait(UNANSWERED));
-            }
-            boolean isLeaderless = now instanceof Fault.NoLeader;
-            boolean givesUp =
-                    isLeaderless && runtime.steadyMillis() - blockedSince >= GIVE_UP_MILLIS;
-            inFlight.stream()
-                    .filter(batch -> givesUp || batch.waits())
-                    .forEach(batch -> batch.fail(now));
-            removeEnded();
-            for (Proposal<?> next = poll(); next != null; next = poll()) {
-                next.refuse(now);
-            }
-            if (isLeaderless && !inFlight.isEmpty()) {
-                scheduleRun();
-            }
-        } else if (leader.isPresent()) {
-            sendTo(leader.get());
-        } else if (!isIdle()) {
-            refuseOverdue();
-            scheduleRun();
+        Fault refusal = availability.refusal();
+        if (refusal != null) {
+            refuseUnsent(refusal);
+        }
+        if (isCheck || progress.rule().isOutageLasting()) {
+            expire();
+        }
+        removeEnded();
+        if (refusal == null) {
+            progress.target().ifPresent(leader -> sendTo(leader, isCheck));
+        }
+        if (!isIdle()) {
+            timer.schedule();
         }
     }
 
-    /** Refuses the commands that have waited too long for a leader. */
-    private void refuseOverdue() {
-        NoLeaderReason noLeader = leaderTracker.noLeader();
-        long hold = Math.max(noLeader.holdMillis(), NoLeaderReason.ELECTION_MILLIS);
-        long since = runtime.steadyMillis() - hold;
+    private void refuseUnsent(Fault refusal) {
+        // On a standalone node, no other disk can commit the entries in flight.
+        boolean endsAll = leaderTracker.isStandalone() && availability.isFull();
         inFlight.stream()
-                .filter(batch -> batch.waits() && batch.createdMillis() <= since)
-                .forEach(batch -> batch.fail(noLeader.fault()));
-        removeEnded();
-        for (Proposal<?> next = waiting.peek();
-                next != null && next.sinceMillis() <= since;
-                next = waiting.peek()) {
-            next.refuse(noLeader.fault());
+                .filter(batch -> endsAll || batch.waits())
+                .forEach(batch -> batch.expire(_ -> true, () -> refusal));
+        for (Proposal<?> next = poll(); next != null; next = poll()) {
+            next.refuse(refusal);
+        }
+    }
+
+    private void expire() {
+        WaitRule rule = progress.rule();
+        boolean hasOutage =
+                progress.target().isEmpty() || inFlight.stream().anyMatch(ProposalBatch::hangs);
+        rule.setOutage(hasOutage);
+        boolean isBlocked =
+                hasOutage
+                        || progress.isBlocked()
+                        || inFlight.stream().anyMatch(one -> one.rejection().isPresent());
+        Predicate<WaitRule.Wait> isOver = wait -> rule.isOver(wait, isBlocked);
+        // The queued commands come first, because the cause may be the rejection of a batch that is
+        // about to end.
+        for (Proposal<?> one : waiting) {
+            if (!one.isAnswered() && isOver.test(one.waiting())) {
+                one.refuse(cause());
+            }
+        }
+        for (Proposal<?> first = waiting.peek();
+                first != null && first.isAnswered();
+                first = waiting.peek()) {
             var _ = poll();
         }
+        inFlight.forEach(batch -> batch.expire(isOver, this::cause));
+    }
+
+    private Fault cause() {
+        return inFlight.stream()
+                .flatMap(batch -> batch.rejection().stream())
+                .findFirst()
+                .filter(_ -> progress.target().isPresent())
+                .orElseGet(progress::cause);
     }
 
     private void resolveKnownOutcomes() {
+        // Read the term first. A snapshot that arrived before that term is then noticed below.
+        long term = appliedTerm;
         boolean isUnknown = skipped || availability.isEnded();
         skipped = false;
         if (isUnknown) {
@@ -281,13 +294,13 @@ public final class ProposalQueue {
                     .filter(batch -> !batch.waits())
                     .forEach(batch -> batch.fail(UNANSWERED));
         }
-        long term = appliedTerm;
+
         inFlight.forEach(batch -> batch.retrySentBefore(term));
         removeEnded();
     }
 
     /**
-     * Removes the batches that have been applied or have failed, and cancels their timeouts.
+     * Removes the batches that have been applied or have failed, and releases them.
      *
      * <p>Keep both steps in one loop. Another thread can finish a batch at any moment, so a second
      * loop could remove a batch that the first loop has not cleaned up.
@@ -303,44 +316,50 @@ public final class ProposalQueue {
         if (!batch.isEnded()) {
             return false;
         }
-        batch.cancelTimeout();
         delay.entryEnded(batch.size(), waiting.size());
         awaited.remove(batch.proposal().number());
         return true;
     }
 
-    private @Nullable Fault refusal(Optional<LeaderTerm> leader) {
-        Fault own = availability.refusal();
-        if (own != null) {
-            return own;
+    private void sendTo(LeaderTerm leader, boolean isCheck) {
+        if (isCheck) {
+            resolveEarlierTerms(leader.term());
+            inFlight.stream().filter(ProposalBatch::waits).forEach(batch -> send(batch, leader));
         }
-        if (leader.isPresent()) {
-            blockedSince = -1;
-            return inFlight.stream().anyMatch(ProposalBatch::isOverdue) ? UNANSWERED : null;
-        }
-        if (blockedSince < 0) {
-            blockedSince = runtime.steadyMillis();
-        }
-        if (runtime.steadyMillis() - blockedSince < HOLD_MILLIS) {
-            return null;
-        }
-        NoLeaderReason noLeader = leaderTracker.noLeader();
-        return noLeader.holdMillis() > 0 ? null : noLeader.fault();
-    }
-
-    private void sendTo(LeaderTerm leader) {
-        if (inFlight.stream().anyMatch(batch -> batch.isSentBefore(leader.term()))) {
-            barrier.runAfterEarlierTerms(leader.term(), () -> retrySentBefore(leader.term()));
-        }
-        inFlight.stream().filter(ProposalBatch::waits).forEach(batch -> send(batch, leader));
-        while (inFlight.size() < IN_FLIGHT_MAX && isEntryDue()) {
+        while (inFlight.size() < IN_FLIGHT_MAX
+                && isEntryDue()
+                && inFlight.stream().noneMatch(batch -> batch.waits() || batch.hangs())) {
+            List<Proposal<?>> proposals = nextProposals();
+            if (proposals.isEmpty()) {
+                return;
+            }
             ProposalBatch batch =
-                    new ProposalBatch(new ProposalId(boot, ++made), nextProposals(), runtime);
+                    new ProposalBatch(new ProposalId(boot, ++made), proposals, progress.rule());
             inFlight.add(batch);
             awaited.put(made, batch);
-            batch.startTimeout(limits.timeout(), UNANSWERED, this::run);
+            batches.record(batch.size());
             delay.entrySent(batch.size());
             send(batch, leader);
+        }
+    }
+
+    /**
+     * Starts a barrier if an entry of an earlier term has no outcome yet. A leader has been elected
+     * in {@code term}, so only that leader or a later leader can confirm the barrier. If the entry
+     * is still not applied after the barrier, it was lost.
+     */
+    private void resolveEarlierTerms(long term) {
+        if (inFlight.stream().anyMatch(batch -> batch.isSentBefore(term))
+                && resolvingTerm.getAndSet(term) != term) {
+            var _ =
+                    barrier.await(Deadline.OPERATOR)
+                            .whenComplete(
+                                    (_, failure) -> {
+                                        if (failure == null) {
+                                            retrySentBefore(term);
+                                        }
+                                        resolvingTerm.compareAndSet(term, 0);
+                                    });
         }
     }
 
@@ -352,31 +371,7 @@ public final class ProposalQueue {
 
     private void send(ProposalBatch batch, LeaderTerm leader) {
         if (batch.send(leader.term())) {
-            sender.send(batch, leader, result -> handleResult(batch, leader.term(), result));
-        }
-    }
-
-    private void handleResult(ProposalBatch batch, long term, ProposalResult result) {
-        if (batch.handleResult(result, term)) {
-            scheduleRun();
-        } else {
-            run();
-        }
-    }
-
-    /**
-     * Schedules another attempt to send the waiting commands, because a leader may be available in
-     * a moment.
-     */
-    private void scheduleRun() {
-        if (scheduled.compareAndSet(false, true)) {
-            runtime.after(
-                    RETRY,
-                    runtime.tasks(),
-                    () -> {
-                        scheduled.set(false);
-                        run();
-                    });
+            sender.send(batch, leader, result -> batch.handleResult(result, leader.term()));
         }
     }
 
@@ -388,10 +383,11 @@ public final class ProposalQueue {
             if (next == null) {
                 break;
             }
-            proposals.add(next);
-            bytes += next.command().length;
+            if (!next.isAnswered()) {
+                proposals.add(next);
+                bytes += next.command().length;
+            }
         }
-        batches.record(proposals.size());
         return proposals;
     }
 

@@ -30,7 +30,7 @@ public record ProposalResult(Kind kind, String text) {
         COMMITTED(1),
         /**
          * The entry was certainly not appended, because the node is not the leader of the term for
-         * which the entry was sent.
+         * which the entry was sent, or has no majority.
          */
         NOT_LEADER(2),
         /** The entry was certainly not appended, for a reason other than {@link #NOT_LEADER}. */
@@ -45,7 +45,8 @@ public record ProposalResult(Kind kind, String text) {
 
     public static ProposalResult of(Status status) {
         String text = String.valueOf(status.getErrorMsg());
-        return new ProposalResult(status.isOk() ? Kind.COMMITTED : kind(status, text), text);
+        Kind kind = status.isOk() ? Kind.COMMITTED : kind(status, text);
+        return new ProposalResult(kind, kind == Kind.NOT_LEADER ? "" : text);
     }
 
     private static Kind kind(Status status, String text) {

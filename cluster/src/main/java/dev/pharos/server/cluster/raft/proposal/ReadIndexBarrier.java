@@ -2,121 +2,102 @@ package dev.pharos.server.cluster.raft.proposal;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.server.cluster.raft.member.LeaderTracker;
-import dev.pharos.server.cluster.raft.member.RaftMember;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
-import java.time.Duration;
+import dev.pharos.server.spi.log.PendingBarriers;
+import dev.pharos.server.spi.log.WaitTimer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
  * A barrier for linearizable reads, using Raft's ReadIndex method. The leader confirms with a
- * majority that it is still the leader. This node then waits until it has received all entries that
+ * majority that it is still the leader. This node then waits until it has applied all entries that
  * were committed at that moment. The method does not depend on clocks.
  */
 public final class ReadIndexBarrier {
     private final NodeRuntime runtime;
-    private final Duration timeout;
     private final WriteAvailability availability;
-    private final LeaderTracker leaderTracker;
-    private final Supplier<Optional<RaftMember>> member;
-    private final AtomicLong awaitedTerm = new AtomicLong();
+    private final LogProgress progress;
+    private final Supplier<CompletionStage<Boolean>> readIndex;
+    private final PendingBarriers waiting = new PendingBarriers();
+    private final WaitTimer timer;
+    private final AtomicBoolean hasFailed = new AtomicBoolean();
 
+    /**
+     * Creates the barrier.
+     *
+     * @param readIndex makes one attempt, and tells whether it has succeeded. The stage may never
+     *     complete.
+     */
     public ReadIndexBarrier(
             NodeRuntime runtime,
-            Duration timeout,
             WriteAvailability availability,
-            LeaderTracker leaderTracker,
-            Supplier<Optional<RaftMember>> member) {
+            LogProgress progress,
+            Supplier<CompletionStage<Boolean>> readIndex) {
         this.runtime = runtime;
-        this.timeout = timeout;
         this.availability = availability;
-        this.leaderTracker = leaderTracker;
-        this.member = member;
+        this.progress = progress;
+        this.readIndex = readIndex;
+        this.timer = new WaitTimer(runtime, this::check);
     }
 
     /**
-     * Returns a stage that completes when all entries committed before this call have been passed
-     * to the state machine.
+     * Returns a stage that completes when this node has applied all entries that were committed
+     * before this call.
      */
-    public CompletionStage<Void> await() {
-        CompletableFuture<Void> reply = new CompletableFuture<>();
-        await(reply, runtime.steadyMillis() + ProposalQueue.HOLD_MILLIS);
+    public CompletionStage<Void> await(Deadline deadline) {
+        Fault refusal = availability.refusal();
+        if (refusal != null) {
+            return CompletableFuture.failedFuture(new FaultException(refusal));
+        }
+        CompletableFuture<Void> reply = waiting.add(progress.rule().begin(deadline));
+        attempt(() -> reply.complete(null));
+        timer.schedule();
         return reply;
     }
 
-    /** Requests a read index. While there is no leader, it retries until {@code untilMillis}. */
-    private void await(CompletableFuture<Void> reply, long untilMillis) {
-        Fault now = availability.refusal();
-        if (now != null) {
-            reply.completeExceptionally(new FaultException(now));
-            return;
+    /**
+     * Makes one new attempt for all waiting callers. Call this when the leader changes, because the
+     * old leader may never answer.
+     */
+    public void retry() {
+        if (!waiting.isEmpty()) {
+            attempt(waiting.begin());
         }
-        long timeoutMillis = runtime.steadyMillis() + timeout.toMillis();
-        requestReadIndex(
-                ok -> {
-                    if (ok) {
-                        reply.complete(null);
-                    } else if (runtime.steadyMillis() >= timeoutMillis
-                            && leaderTracker.reachableLeader().isPresent()) {
-                        // The log is slow, for example because this node has many entries to apply.
-                        reply.completeExceptionally(new FaultException(ProposalQueue.UNANSWERED));
-                    } else if (runtime.steadyMillis() < untilMillis) {
-                        retryLater(() -> await(reply, untilMillis));
-                    } else {
-                        reply.completeExceptionally(
-                                new FaultException(leaderTracker.noLeader().fault()));
-                    }
-                });
+    }
+
+    private void attempt(Runnable onSuccess) {
+        long startMillis = runtime.steadyMillis();
+        var _ =
+                readIndex
+                        .get()
+                        .thenAccept(
+                                hasSucceeded -> {
+                                    if (hasSucceeded) {
+                                        progress.majority().confirm(startMillis);
+                                        progress.applied().confirm(startMillis);
+                                        onSuccess.run();
+                                    } else {
+                                        hasFailed.set(true);
+                                    }
+                                });
     }
 
     /**
-     * Runs {@code task} once the state machine has received all log entries that are older than the
-     * Raft term {@code term}. The task is dropped if that term ends first.
+     * Fails the callers that cannot wait any longer, and repeats a failed attempt for the other
+     * callers.
      */
-    void runAfterEarlierTerms(long term, Runnable task) {
-        if (awaitedTerm.getAndSet(term) != term) {
-            tryAfterEarlierTerms(term, task);
+    public void check() {
+        Fault refusal = availability.refusal();
+        waiting.expire(wait -> refusal != null ? Optional.of(refusal) : progress.refusal(wait));
+        if (hasFailed.getAndSet(false)) {
+            retry();
         }
-    }
-
-    private void tryAfterEarlierTerms(long term, Runnable task) {
-        if (leaderTracker.leader().filter(now -> now.term() == term).isEmpty()) {
-            return;
+        if (!waiting.isEmpty()) {
+            timer.schedule();
         }
-        requestReadIndex(
-                ok -> {
-                    if (ok) {
-                        task.run();
-                    } else {
-                        retryLater(() -> tryAfterEarlierTerms(term, task));
-                    }
-                });
-    }
-
-    private void retryLater(Runnable task) {
-        runtime.after(ProposalQueue.RETRY, runtime.tasks(), task);
-    }
-
-    private void requestReadIndex(Consumer<Boolean> done) {
-        Optional<RaftMember> now = member.get();
-        if (now.isEmpty()) {
-            done.accept(false);
-            return;
-        }
-        CompletableFuture<Boolean> reply = new CompletableFuture<>();
-        NodeRuntime.Timer late =
-                runtime.after(timeout, runtime.tasks(), () -> reply.complete(false));
-        var _ =
-                reply.thenAccept(
-                        ok -> {
-                            late.cancel();
-                            done.accept(ok);
-                        });
-        now.get().readIndex(status -> reply.complete(status.isOk()));
     }
 }

@@ -61,6 +61,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
     private final Executor votes;
     private final CommitNotifier notifier = new CommitNotifier(this::sendNotice);
     private final PreVoteTieBreak tieBreak;
+    private final HeartbeatBarriers barriers;
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile @Nullable Served served;
     private volatile long heardMillis;
@@ -96,6 +97,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
         this.appends = new DirectAppend(runtime.loop("raft"));
         this.votes = runtime.loop("vote");
         this.tieBreak = new PreVoteTieBreak(runtime::steadyMillis);
+        this.barriers = new HeartbeatBarriers(runtime);
         this.heardMillis = runtime.steadyMillis();
         this.sentMillis = heardMillis;
         network.handle(PeerNetwork.Topic.RAFT, this);
@@ -120,6 +122,10 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
     /** Returns the highest commit index that any leader, including this node, has announced. */
     public long leaderCommitted() {
         return leaderCommitted.get();
+    }
+
+    public HeartbeatBarriers barriers() {
+        return barriers;
     }
 
     private void noteCommitted(long index) {
@@ -162,15 +168,19 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
         if (!(request instanceof AppendEntriesRequest append)) {
             return ask(peer, request, timeout);
         }
-        sentMillis = runtime.steadyMillis();
+        long now = runtime.steadyMillis();
+        sentMillis = now;
         noteCommitted(append.getCommittedIndex());
         notifier.sent(peer, append);
-        return ask(peer, request, timeout)
+        NodeId follower = new NodeId(peer);
+        return ask(peer, barriers.withBarrier(follower, append), timeout)
                 .thenApply(
                         answer -> {
-                            if (answer instanceof AppendEntriesResponse response
-                                    && response.getSuccess()) {
-                                notifier.stored(peer, append);
+                            if (answer instanceof AppendEntriesResponse response) {
+                                barriers.answered(follower, append, now, response);
+                                if (response.getSuccess()) {
+                                    notifier.stored(peer, append);
+                                }
                             }
                             return answer;
                         });
@@ -192,7 +202,8 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
     }
 
     private Message answerPreVote(Served now, RequestVoteRequest vote) {
-        if (!tieBreak.tryYield(vote)) {
+        // A leader refuses all pre-votes. JRaft would grant them after a stall of one follower.
+        if (((NodeImpl) now.member).isLeader(false) || !tieBreak.tryYield(vote)) {
             return refusal(now.votes.getTerm());
         }
         Message answer = now.answerPreVote(vote);
@@ -321,7 +332,10 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
                 heardMillis = runtime.steadyMillis();
                 noteCommitted(append.getCommittedIndex());
                 var done = closure(reply, AppendEntriesResponse.getDefaultInstance());
-                yield node.handleAppendEntriesRequest(append, done);
+                Message answer = node.handleAppendEntriesRequest(append, done);
+                yield answer instanceof AppendEntriesResponse response
+                        ? barriers.answer(append, response)
+                        : answer;
             }
             case RequestVoteRequest vote when vote.getPreVote() -> answerPreVote(served, vote);
             case RequestVoteRequest vote -> node.handleRequestVoteRequest(vote);

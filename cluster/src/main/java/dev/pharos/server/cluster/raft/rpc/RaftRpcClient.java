@@ -13,6 +13,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
 import dev.pharos.server.cluster.raft.storage.VoteStorage;
+import dev.pharos.server.spi.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -38,6 +39,7 @@ public final class RaftRpcClient implements RpcClient {
         private final VoteStorage votes;
         private final RaftTransport transport;
         private final SnapshotWatchdog watchdog;
+        private volatile @Nullable SilenceLimits limits;
 
         public MemberOptions(
                 VoteStorage votes, RaftTransport transport, SnapshotWatchdog watchdog) {
@@ -45,11 +47,38 @@ public final class RaftRpcClient implements RpcClient {
             this.transport = transport;
             this.watchdog = watchdog;
         }
+
+        /**
+         * Replaces JRaft's fixed limits. JRaft's own election timeout is then only the interval of
+         * its checks. With one value for both purposes, JRaft needs up to two timeouts to notice a
+         * silent leader.
+         */
+        public void setLimits(SilenceLimits next) {
+            limits = next;
+        }
+
+        @Override
+        public int getElectionTimeoutMs() {
+            SilenceLimits now = limits;
+            return now == null
+                    ? super.getElectionTimeoutMs()
+                    : millis(now.ofLeader(votes.getTerm()));
+        }
+
+        @Override
+        public int getLeaderLeaseTimeoutMs() {
+            SilenceLimits now = limits;
+            return now == null ? Integer.MAX_VALUE : millis(now.ofMajority());
+        }
+
+        private static int millis(Duration time) {
+            return Math.clamp(time.toMillis(), 1, Integer.MAX_VALUE);
+        }
     }
 
     /**
      * Stores the options, and prevents elections during startup by setting the election timeout to
-     * its maximum. {@code RaftMember} restores the real timeout after the start.
+     * its maximum. {@code RaftMember} sets the real limits after the start.
      *
      * <p>Heartbeats are not affected, because JRaft creates its timers before it calls this method.
      * JRaft uses the new value only when it decides whether to start an election.
@@ -111,7 +140,9 @@ public final class RaftRpcClient implements RpcClient {
             throws RemotingException {
         try {
             options().votes.flush();
-            Duration timeout = Duration.ofMillis(timeoutMillis);
+            // JRaft's short timeouts would discard the answers of a member that has only stalled.
+            Duration timeout =
+                    Duration.ofMillis(Math.max(timeoutMillis, Deadline.CLIENT.time().toMillis()));
             CompletionStage<Message> sent =
                     options().transport.send(endpoint.getIp(), (Message) request, timeout);
             if (request instanceof InstallSnapshotRequest transfer) {

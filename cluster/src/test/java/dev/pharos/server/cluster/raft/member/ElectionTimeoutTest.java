@@ -11,7 +11,6 @@ import dev.pharos.server.cluster.raft.ThreeMembersInProcess;
 import dev.pharos.server.fixtures.ManualRuntime;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Order;
@@ -20,10 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Elections after a member's connection to the leader breaks. */
+/** Elections after a pause, and after a member's connection to the leader breaks. */
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
 final class ElectionTimeoutTest {
+    private static final Duration USUAL = Duration.ofMillis(1_400);
+    private static final NodeId LEADER = new NodeId("leader");
+
     @TempDir Path folder;
 
     /**
@@ -77,33 +79,36 @@ final class ElectionTimeoutTest {
     }
 
     @Test
-    void growsWhileALeaderInReachIsMissedRepeatedly() {
-        ManualRuntime runtime = new ManualRuntime();
-        LeaderTracker tracker = new LeaderTracker(runtime, new NodeId("one"), Optional.empty());
-        List<Long> timeouts = new ArrayList<>();
-        ElectionTimeout timeout =
-                new ElectionTimeout(
-                        runtime,
-                        tracker,
-                        Duration.ofMillis(500),
-                        set -> timeouts.add(set.toMillis()));
-        tracker.onMissed(timeout::onMissedLeader);
+    void doesNotCountItsOwnPauseAsSilence() {
+        ManualRuntime time = new ManualRuntime();
+        ElectionTimeout timeout = ofFollower(time);
+        assertThat(timeout.ofLeader(1)).isEqualTo(USUAL);
 
-        tracker.timedOut(); // without a leader
-        tracker.becomeLeader(1);
-        tracker.timedOut();
-        runtime.pass(ElectionTimeout.CALM);
-        tracker.timedOut();
-        runtime.pass(Duration.ZERO);
-        assertThat(timeouts).isEmpty();
+        time.pause(Duration.ofSeconds(30));
+        assertThat(timeout.ofLeader(1)).isEqualTo(USUAL.plusSeconds(30));
+        assertThat(timeout.ofMajority()).isEqualTo(USUAL.multipliedBy(2).plusSeconds(30));
 
-        for (int i = 0; i < 4; i++) {
-            tracker.timedOut();
-            runtime.pass(Duration.ofSeconds(1));
-        }
-        assertThat(timeouts).containsExactly(1000L, 2000L);
+        time.pass(USUAL);
+        assertThat(timeout.ofLeader(1)).as("after a whole timeout awake").isEqualTo(USUAL);
+    }
 
-        runtime.pass(ElectionTimeout.CALM.multipliedBy(3));
-        assertThat(timeouts).containsExactly(1000L, 2000L, 1000L, 500L);
+    @Test
+    void givesACandidateTheUsualTimeAfterABrokenConnection() {
+        ManualRuntime time = new ManualRuntime();
+        ElectionTimeout timeout = ofFollower(time);
+
+        timeout.changed(LEADER, false);
+        assertThat(timeout.ofLeader(1)).isEqualTo(ElectionTimeout.BROKEN);
+        assertThat(timeout.ofLeader(2)).isEqualTo(USUAL);
+
+        time.pass(USUAL);
+        assertThat(timeout.ofLeader(1)).isEqualTo(USUAL);
+    }
+
+    private ElectionTimeout ofFollower(ManualRuntime time) {
+        LeaderTracker tracker = new LeaderTracker(time, new NodeId("one"), Optional.empty());
+        tracker.follows(LEADER, 1);
+        var settings = new RaftMemberSettings("one", List.of(), folder, USUAL, Duration.ZERO);
+        return new ElectionTimeout(time, tracker, settings, _ -> {});
     }
 }

@@ -6,51 +6,75 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.codec.Subjects;
-import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.InProcessNetworks;
 import dev.pharos.server.cluster.raft.member.ClusterAccess;
 import dev.pharos.server.cluster.raft.member.LeaderTerm;
 import dev.pharos.server.cluster.raft.member.LeaderTracker;
-import dev.pharos.server.cluster.raft.member.RaftMember;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.LogMeter;
-import dev.pharos.server.runtime.SystemRuntime;
-import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.Deadline;
+import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.log.Freshness;
+import dev.pharos.server.spi.log.WaitRule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Entries in flight, with a leader whose answers a test decides. */
 final class ProposalQueueTest {
     private static final Fault NOBODY = new Fault.NoLeader(Phrase.of("nobody"), Phrase.of("wait"));
 
-    private final List<Throwable> broken = new ArrayList<>();
-    private final SystemRuntime runtime = new SystemRuntime((_, failure) -> broken.add(failure));
+    private static final Fault BEHIND =
+            new Fault.Unavailable(Phrase.of("behind"), Phrase.of("wait"));
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration DEADLINE = Deadline.CLIENT.time();
+
+    private final ManualRuntime time = new ManualRuntime();
     private final InProcessNetworks links = new InProcessNetworks();
     private final RecordingSender sender = new RecordingSender();
-    private volatile long holdMillis;
-    private volatile boolean isBarrierAsked;
+    private final CompletableFuture<Boolean> readIndex = new CompletableFuture<>();
     private final LeaderTracker leaderTracker = leaderTracker();
-    private ProposalQueue proposals = queue(Duration.ofSeconds(20));
+    private final LogProgress progress =
+            new LogProgress(time, TIMEOUT, leaderTracker, () -> BEHIND);
+    private final ReadIndexBarrier barrier =
+            new ReadIndexBarrier(time, new WriteAvailability(), progress, () -> readIndex);
+    private final ProposalQueue proposals =
+            new ProposalQueue(
+                    time,
+                    new ProposalQueue.Limits(1024, 1 << 20, 1 << 20),
+                    new WriteAvailability(),
+                    progress,
+                    barrier,
+                    sender,
+                    LogMeter.fresh().batches());
+    private boolean hasHeartbeats = true;
 
-    private Optional<RaftMember> askBarrier() {
-        isBarrierAsked = true;
-        return Optional.empty();
+    @BeforeEach
+    void startHeartbeats() {
+        heartbeat();
+        time.every(Duration.ofMillis(200), time.tasks(), this::heartbeat);
+    }
+
+    private void heartbeat() {
+        if (hasHeartbeats) {
+            progress.majority().confirm(time.steadyMillis());
+            progress.applied().confirm(time.steadyMillis());
+        }
+        proposals.check();
     }
 
     /** Returns the view of a node that reaches the nodes a and b, of which a leads. */
@@ -60,29 +84,11 @@ final class ProposalQueueTest {
         var _ = links.network(new NodeId("b"));
         LeaderTracker tracker =
                 new LeaderTracker(
-                        runtime,
+                        time,
                         new NodeId("self"),
-                        Optional.of(
-                                new ClusterAccess(
-                                        network, () -> new NoLeaderReason(NOBODY, holdMillis))));
+                        Optional.of(new ClusterAccess(network, () -> NOBODY)));
         tracker.follows(new NodeId("a"), 1);
         return tracker;
-    }
-
-    private ProposalQueue queue(Duration patience) {
-        return queue(runtime, patience);
-    }
-
-    private ProposalQueue queue(NodeRuntime in, Duration patience) {
-        return new ProposalQueue(
-                in,
-                new ProposalQueue.Limits(1024, 1 << 20, 1 << 20, patience),
-                new WriteAvailability(),
-                leaderTracker,
-                new ReadIndexBarrier(
-                        in, patience, new WriteAvailability(), leaderTracker, this::askBarrier),
-                sender,
-                LogMeter.fresh().batches());
     }
 
     /** Records the entries that are sent; a test decides their outcome. */
@@ -112,13 +118,11 @@ final class ProposalQueueTest {
     @AfterEach
     void close() {
         links.close();
-        runtime.close();
-        assertThat(broken).isEmpty();
     }
 
     @Test
     void removesEntriesThatEndAtAnyMoment() throws Exception {
-        sender.applies = runtime.tasks();
+        sender.applies = Thread::startVirtualThread;
         for (int i = 0; i < 5_000; i++) {
             CompletableFuture<ConfigOutcome> reply = add();
             while (!reply.isDone()) {
@@ -134,7 +138,6 @@ final class ProposalQueueTest {
 
     @Test
     void neverDelaysOneOrTwoWriters() {
-        proposals = queue(new ManualRuntime(), Duration.ofSeconds(20));
         var _ = add();
         for (int entry = 0; entry < 3; entry++) {
             var _ = add();
@@ -156,7 +159,7 @@ final class ProposalQueueTest {
 
     @Test
     void waitsOnlyBrieflyForWritersThatDoNotReturn() {
-        ManualRuntime time = withAnEntryOfThreeCommands();
+        withAnEntryOfThreeCommands();
         apply(2);
         var _ = add();
         assertThat(entrySizes()).containsExactly(1, 1, 3);
@@ -166,7 +169,7 @@ final class ProposalQueueTest {
 
     @Test
     void sendsCommandsPastAnEntryThatHangs() {
-        ManualRuntime time = withAnEntryOfThreeCommands();
+        withAnEntryOfThreeCommands();
         var _ = List.of(add(), add());
         assertThat(entrySizes()).containsExactly(1, 1, 3);
         time.pass(BatchDelay.ENTRY_MAX);
@@ -184,24 +187,21 @@ final class ProposalQueueTest {
 
     @Test
     void sendsADelayedCommandToTheNextLeader() {
-        ManualRuntime time = withAnEntryOfThreeCommands();
+        withAnEntryOfThreeCommands();
         var _ = add();
         leaderTracker.clearLeader("it ended");
         time.pass(Duration.ofMillis(100));
         assertThat(entrySizes()).containsExactly(1, 1, 3);
         leaderTracker.follows(new NodeId("b"), 2);
-        time.pass(ProposalQueue.RETRY);
+        time.pass(WaitRule.CHECK);
         assertThat(entrySizes()).containsExactly(1, 1, 3, 1);
     }
 
     /** Applies two entries with one command each, and leaves a third entry in flight. */
-    private ManualRuntime withAnEntryOfThreeCommands() {
-        ManualRuntime time = new ManualRuntime();
-        proposals = queue(time, Duration.ofSeconds(20));
+    private void withAnEntryOfThreeCommands() {
         var _ = List.of(add(), add(), add(), add(), add());
         apply(0);
         apply(1);
-        return time;
     }
 
     private void apply(int entry) {
@@ -214,39 +214,35 @@ final class ProposalQueueTest {
     }
 
     @Test
-    void sendsARefusedEntryToTheNextLeader() throws Exception {
-        proposals = queue(new ManualRuntime(), Duration.ofSeconds(20));
-        CompletableFuture<ConfigOutcome> reply = add();
+    void sendsARejectedEntryToTheNextLeader() {
+        var reply = add();
         leaderTracker.clearLeader("it ended");
-        sender.sent().getFirst().notAppended(1);
-        proposals.run();
+        answer(ProposalResult.Kind.NOT_LEADER, "");
+        time.pass(Duration.ofSeconds(2));
         assertThat(sender.sent()).hasSize(1);
+
         leaderTracker.follows(new NodeId("b"), 2);
-        proposals.run();
-        assertThat(sender.sent()).hasSize(2);
-        assertThat(sender.sent().get(1)).isSameAs(sender.sent().get(0));
-        RecordingSender.apply(sender.sent().getFirst());
-        assertThat(reply.get(5, TimeUnit.MINUTES)).isEqualTo(new ConfigOutcome.Done(1));
+        time.pass(WaitRule.CHECK);
+        apply(1);
+        assertThat(reply).isCompletedWithValue(new ConfigOutcome.Done(1));
     }
 
     @Test
-    void resendsAnUnansweredEntryOnlyWhenItIsLost() throws Exception {
-        CompletableFuture<ConfigOutcome> reply = add();
-        sender.sent().getFirst().markUnanswered(1);
+    void resendsAnUnansweredEntryOnlyWhenItIsLost() {
+        var reply = add();
+        answer(ProposalResult.Kind.UNKNOWN, "");
         leaderTracker.follows(new NodeId("b"), 2);
-        proposals.run();
-        assertThat(isBarrierAsked).as("asks for the entries of term 1").isTrue();
+        time.pass(Duration.ofSeconds(1));
         assertThat(sender.sent()).hasSize(1);
-        proposals.retrySentBefore(1);
-        assertThat(sender.sent()).hasSize(1);
-        proposals.retrySentBefore(2);
+
+        readIndex.complete(true);
         assertThat(sender.sent()).hasSize(2);
         assertThat(reply).isNotDone();
     }
 
     @Test
-    void reportsUnknownOutcomeAfterASnapshotIsInstalled() throws Exception {
-        CompletableFuture<ConfigOutcome> reply = add();
+    void reportsUnknownOutcomeAfterASnapshotIsInstalled() {
+        var reply = add();
         proposals.snapshotInstalled();
         proposals.retrySentBefore(9);
         assertThat(sender.sent()).as("not again: the snapshot may have it").hasSize(1);
@@ -254,117 +250,116 @@ final class ProposalQueueTest {
     }
 
     @Test
-    void reportsUnknownOutcomeAfterTheTimeLimitAndSendsNewCommands() throws Exception {
-        ManualRuntime time = new ManualRuntime();
-        proposals = queue(time, Duration.ofSeconds(20));
-        List<CompletableFuture<ConfigOutcome>> both = List.of(add(), add());
-        sender.sent().forEach(batch -> batch.markUnanswered(1));
-        time.pass(Duration.ofSeconds(21));
-        for (CompletableFuture<ConfigOutcome> reply : both) {
-            assertThat(fault(reply)).isInstanceOf(Fault.OutcomeUnknown.class);
-        }
-        CompletableFuture<ConfigOutcome> next = add();
-        time.pass(Duration.ofMillis(100));
-        assertThat(sender.sent()).hasSize(3);
-        RecordingSender.apply(sender.sent().get(2));
+    void waitsForABusyLogUntilTheWriteTimeout() {
+        var reply = add();
+        answer(ProposalResult.Kind.UNKNOWN, "");
+        assertThat(faultAfter(TIMEOUT, reply)).isInstanceOf(Fault.OutcomeUnknown.class);
+
+        var next = add();
+        apply(1);
         assertThat(next).isCompletedWithValue(new ConfigOutcome.Done(1));
     }
 
     @Test
-    void refusesUnsentCommandsWithoutALeader() throws Exception {
+    void holdsEachCommandUntilItsOwnDeadline() {
         leaderTracker.clearLeader("it ended");
+        var ofOperator = add(Deadline.OPERATOR);
+        assertThat(faultAfter(DEADLINE, add())).isEqualTo(NOBODY);
+        assertThat(faultAfter(DEADLINE, barrier.await(Deadline.CLIENT).toCompletableFuture()))
+                .isEqualTo(NOBODY);
+
+        leaderTracker.follows(new NodeId("b"), 2);
+        time.pass(WaitRule.CHECK);
+        assertThat(entrySizes()).as("without the refused command").containsExactly(1);
+        apply(0);
+        assertThat(ofOperator).isCompletedWithValue(new ConfigOutcome.Done(1));
+    }
+
+    @Test
+    void removesARefusedCommandFromARejectedEntry() {
+        leaderTracker.clearLeader("it ended");
+        var first = add();
+        time.pass(Duration.ofSeconds(2));
+        var second = add();
+        leaderTracker.follows(new NodeId("a"), 1);
+        while (!first.isDone()) {
+            time.pass(WaitRule.CHECK);
+            answer(ProposalResult.Kind.NOT_LEADER, "node b is catching up");
+        }
+        assertThat(fault(first)).isInstanceOf(Fault.Unavailable.class);
+        assertThat(fault(first).message()).startsWith("node b is catching up");
+
+        time.pass(WaitRule.CHECK);
+        assertThat(
+                        CommandBatchCodec.batch(
+                                        sender.sent().getLast().bytes(), null, Subjects.STANDARD)
+                                .commands())
+                .hasSize(1);
+        apply(0);
+        assertThat(second).isCompletedWithValue(new ConfigOutcome.Done(1));
+    }
+
+    @Test
+    void refusesAtOnceOnlyDuringALastingOutage() {
+        leaderTracker.clearLeader("it ended");
+        time.pass(WaitRule.LASTING_OUTAGE.plusSeconds(1));
         assertThat(fault(add())).isEqualTo(NOBODY);
+
+        leaderTracker.follows(new NodeId("b"), 2);
+        assertThat(add()).isNotDone();
+        assertThat(sender.sent()).hasSize(1);
+    }
+
+    @Test
+    void doesNotCountItsOwnPause() {
+        leaderTracker.clearLeader("it ended");
+        var reply = add();
+        time.pause(Duration.ofMinutes(1));
+        assertThat(faultAfter(DEADLINE, reply)).isEqualTo(NOBODY);
+    }
+
+    @Test
+    void namesASilentMajorityAtTheDeadline() {
+        hasHeartbeats = false;
+        assertThat(faultAfter(DEADLINE, add()).message())
+                .contains("the request may still have succeeded", BEHIND.message());
+    }
+
+    @Test
+    void sendsNothingWhileItIsNotCurrent() {
+        hasHeartbeats = false;
+        time.pass(Freshness.LAG_MAX);
+        assertThat(faultAfter(DEADLINE, add())).isEqualTo(BEHIND);
         assertThat(sender.sent()).isEmpty();
     }
 
-    @Test
-    void holdsEachCommandWhileALeaderIsExpected() throws Exception {
-        ManualRuntime time = withAnExpectedLeader();
-        CompletableFuture<ConfigOutcome> first = add();
-        time.pass(Duration.ofMillis(500));
-        CompletableFuture<ConfigOutcome> second = add();
-        time.pass(Duration.ofMillis(500));
-        assertThat(fault(first)).as("in less than a second").isEqualTo(NOBODY);
-        assertThat(second).isNotDone();
-
-        leaderTracker.follows(new NodeId("a"), 1);
-        time.pass(Duration.ofMillis(100));
-        assertThat(sender.sent()).hasSize(1);
-        RecordingSender.apply(sender.sent().getFirst());
-        assertThat(second).isCompletedWithValue(new ConfigOutcome.Done(1));
-    }
-
-    @Test
-    void holdsCommandsForTheGivenTimeAndSendsThemToANewLeader() throws Exception {
-        ManualRuntime time = withAnExpectedLeader();
-        holdMillis = 2_500;
-        CompletableFuture<ConfigOutcome> first = add();
-        time.pass(Duration.ofMillis(1_500));
-        CompletableFuture<ConfigOutcome> second = add();
-        time.pass(Duration.ofMillis(900));
-        assertThat(first).as("2.4 s").isNotDone();
-        time.pass(Duration.ofMillis(200));
-        assertThat(fault(first)).isEqualTo(NOBODY);
-
-        leaderTracker.follows(new NodeId("a"), 1);
-        time.pass(Duration.ofMillis(100));
-        RecordingSender.apply(sender.sent().getFirst());
-        assertThat(second).isCompletedWithValue(new ConfigOutcome.Done(1));
-    }
-
-    @Test
-    void refusesHeldCommandsWhenNoLeaderIsExpectedAnyMore() throws Exception {
-        ManualRuntime time = withAnExpectedLeader();
-        CompletableFuture<ConfigOutcome> first = add();
-        time.pass(Duration.ofMillis(500));
-        assertThat(first).isNotDone();
-        holdMillis = 0;
-        time.pass(Duration.ofMillis(100));
-        assertThat(fault(first)).isEqualTo(NOBODY);
-        assertThat(fault(add())).as("at once").isEqualTo(NOBODY);
-    }
-
-    @Test
-    void tellsCallersOfSentEntriesSoonThatTheMajorityIsGone() throws Exception {
-        ManualRuntime time = new ManualRuntime();
-        proposals = queue(time, Duration.ofSeconds(20));
-        CompletableFuture<ConfigOutcome> reply = add();
-        leaderTracker.clearLeader("it ended");
-        proposals.run();
-
-        time.pass(Duration.ofSeconds(1));
-        assertThat(reply).isNotDone();
-        time.pass(Duration.ofSeconds(1));
-        assertThat(reply).isDone();
-        assertThat(fault(reply).message())
-                .contains("the request may still have succeeded", NOBODY.message());
-    }
-
-    private ManualRuntime withAnExpectedLeader() {
-        ManualRuntime time = new ManualRuntime();
-        proposals = queue(time, Duration.ofSeconds(20));
-        leaderTracker.clearLeader("it ended");
-        holdMillis = 700;
-        return time;
+    private void answer(ProposalResult.Kind kind, String text) {
+        sender.sent().getLast().handleResult(new ProposalResult(kind, text), 1);
     }
 
     private CompletableFuture<ConfigOutcome> add() {
+        return add(Deadline.CLIENT);
+    }
+
+    private CompletableFuture<ConfigOutcome> add(Deadline deadline) {
         Proposal<ConfigOutcome> proposal =
                 new Proposal<>(
                         new ConfigCommand.RemoveNamespace(new Namespace("n"), 0),
-                        Subjects.STANDARD);
+                        Subjects.STANDARD,
+                        progress.rule().begin(deadline));
         proposals.add(proposal);
         return proposal.reply().toCompletableFuture();
     }
 
-    private static Fault fault(CompletableFuture<?> reply) throws Exception {
-        try {
-            throw new AssertionError("an answer: " + reply.get(5, TimeUnit.MINUTES));
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof FaultException refused) {
-                return refused.fault();
-            }
-            throw e;
-        }
+    /** Requires that a request fails after this time, and not sooner. */
+    private Fault faultAfter(Duration wait, CompletableFuture<?> reply) {
+        time.pass(wait.minusMillis(1));
+        assertThat(reply).isNotDone();
+        time.pass(WaitRule.CHECK);
+        return fault(reply);
+    }
+
+    private static Fault fault(CompletableFuture<?> reply) {
+        return StageFailures.fault(reply.exceptionNow()).orElseThrow();
     }
 }

@@ -19,6 +19,8 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.raft.InMemoryLogStorage;
 import dev.pharos.server.cluster.raft.InProcessNetworks;
 import dev.pharos.server.cluster.raft.ReplyAssertions;
+import dev.pharos.server.cluster.raft.member.ElectionTimeout;
+import dev.pharos.server.cluster.raft.member.LeaderTracker;
 import dev.pharos.server.cluster.raft.member.RaftMember;
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
 import dev.pharos.server.cluster.raft.storage.Disk;
@@ -27,6 +29,7 @@ import dev.pharos.server.cluster.raft.storage.FileDisk;
 import dev.pharos.server.cluster.raft.storage.LogException;
 import dev.pharos.server.cluster.raft.storage.SimDisk;
 import dev.pharos.server.cluster.raft.storage.VoteStorage;
+import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.Histogram;
 import dev.pharos.server.metrics.WriteTimer;
 import dev.pharos.server.runtime.SystemRuntime;
@@ -36,6 +39,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -230,6 +234,8 @@ final class VoteRuleTest {
                         folder,
                         Duration.ofMillis(100),
                         Duration.ofMillis(50));
+        ManualRuntime time = new ManualRuntime();
+        var tracker = new LeaderTracker(time, new NodeId(settings.self()), Optional.empty());
         return RaftMember.start(
                 settings,
                 new RaftMember.Dependencies(
@@ -238,7 +244,8 @@ final class VoteRuleTest {
                         new InMemoryLogStorage(),
                         votes,
                         transport,
-                        owner(DiskSpaceListener.NONE)));
+                        owner(DiskSpaceListener.NONE),
+                        new ElectionTimeout(time, tracker, settings, _ -> {})));
     }
 
     private static RequestVoteRequest voteRequest(long term) {

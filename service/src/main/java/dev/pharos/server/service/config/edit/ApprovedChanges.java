@@ -15,6 +15,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ConfigChange;
 import dev.pharos.core.review.ConfigChange.Version;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Deadline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ public record ApprovedChanges(ConfigEditor editor) {
      * call.
      */
     public void catchUp() {
-        await(editor.log().barrier());
+        await(editor.log().barrier(Deadline.OPERATOR));
     }
 
     /**

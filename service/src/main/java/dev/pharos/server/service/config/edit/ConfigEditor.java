@@ -140,7 +140,9 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
         if (edits.stream().noneMatch(Patch.class::isInstance)) {
             return checkAndAppend(caller, edits, options);
         }
-        var appended = log.barrier().thenCompose(_ -> checkAndAppend(caller, edits, options));
+        var appended =
+                log.barrier(caller.deadline())
+                        .thenCompose(_ -> checkAndAppend(caller, edits, options));
         return appended.exceptionallyCompose(
                 failure -> {
                     Fault fault = StageFailures.fault(failure).orElse(null);

@@ -28,6 +28,7 @@ import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.service.memory.MemoryGauge;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -113,7 +114,7 @@ public final class ConfigLog {
      * rights, and writes the log line and the audit entry.
      */
     public CompletionStage<Void> append(Caller caller, ConfigCommand command) {
-        return commands.append(caller, command, () -> append(command));
+        return commands.append(caller, command, () -> append(command, caller.deadline()));
     }
 
     /**
@@ -121,10 +122,16 @@ public final class ConfigLog {
      * fails if the replicated log or the state machine refuses the command.
      */
     public CompletionStage<Void> append(ConfigCommand command) {
+        return append(command, Deadline.CLIENT);
+    }
+
+    private CompletionStage<Void> append(ConfigCommand command, Deadline deadline) {
         return gauge.admit(
                 command.bytes(),
                 () -> replacedBytes(command),
-                () -> OutcomeStages.of(log.append(command)).whenComplete((_, _) -> trim()));
+                () ->
+                        OutcomeStages.of(log.append(command, deadline))
+                                .whenComplete((_, _) -> trim()));
     }
 
     /** Logs that a requested command is postponed, with the reason. */
@@ -137,8 +144,8 @@ public final class ConfigLog {
      * Completes when this node has applied all commands that were committed before the call. The
      * stage fails if this node cannot catch up.
      */
-    public CompletionStage<Void> barrier() {
-        return log.barrier();
+    public CompletionStage<Void> barrier(Deadline deadline) {
+        return log.barrier(deadline);
     }
 
     /**

@@ -1,0 +1,54 @@
+package dev.pharos.server.spi.log;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** Holds the callers that wait until this node has applied all committed changes. Thread-safe. */
+public final class PendingBarriers {
+    private final Map<CompletableFuture<Void>, WaitRule.Wait> waiting = new ConcurrentHashMap<>();
+
+    private volatile boolean hasNew;
+
+    /** Adds a caller. The caller is removed when the returned future completes. */
+    public CompletableFuture<Void> add(WaitRule.Wait wait) {
+        CompletableFuture<Void> reply = new CompletableFuture<>();
+        waiting.put(reply, wait);
+        hasNew = true;
+        var _ = reply.whenComplete((_, _) -> waiting.remove(reply));
+        return reply;
+    }
+
+    public boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    /** Returns whether a caller has arrived since the last call of {@link #begin}. */
+    public boolean hasNew() {
+        return hasNew;
+    }
+
+    /**
+     * Returns a task that wakes the callers that are waiting now. Call this method before a barrier
+     * starts, and run the task after the barrier has succeeded.
+     */
+    public Runnable begin() {
+        hasNew = false;
+        List<CompletableFuture<Void>> callers = List.copyOf(waiting.keySet());
+        return () -> callers.forEach(one -> one.complete(null));
+    }
+
+    /** Fails the callers for which {@code refusal} returns a fault. */
+    public void expire(Function<WaitRule.Wait, Optional<Fault>> refusal) {
+        waiting.forEach(
+                (reply, wait) ->
+                        refusal.apply(wait)
+                                .map(FaultException::new)
+                                .ifPresent(reply::completeExceptionally));
+    }
+}

@@ -1,0 +1,85 @@
+package dev.pharos.server.storage;
+
+import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
+import dev.pharos.server.spi.log.Freshness;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+
+/**
+ * The other nodes that use the same database.
+ *
+ * <p>After a write, a node sends them a hint, so that they need not wait for their next poll. A
+ * hint is an empty message that may get lost. While a node cannot read the database, it asks them
+ * whether they know newer changes.
+ *
+ * @param others supplies the ids of the other nodes
+ * @param levelOf returns the feature level of a node, or 0 if the level is unknown
+ */
+public record DatabasePeers(
+        PeerNetwork network, Supplier<List<NodeId>> others, ToIntFunction<NodeId> levelOf) {
+    private static final byte[] NOTHING = {};
+
+    /**
+     * Starts to receive hints, and to tell other nodes the last revision that this node has
+     * applied.
+     */
+    public void serve(Runnable onHint, LongSupplier revision) {
+        network.handle(
+                Topic.DATABASE_CHANGE,
+                (_, _) -> {
+                    onHint.run();
+                    return CompletableFuture.completedStage(NOTHING);
+                });
+        network.handle(
+                Topic.DATABASE_REVISION,
+                (_, _) ->
+                        CompletableFuture.completedStage(
+                                ByteBuffer.allocate(Long.BYTES)
+                                        .putLong(revision.getAsLong())
+                                        .array()));
+    }
+
+    public void sendHint() {
+        others.get().stream()
+                .filter(network::reaches)
+                .forEach(node -> network.send(node, Topic.DATABASE_CHANGE, NOTHING));
+    }
+
+    /**
+     * Returns whether it is certain that no running node has a change after {@code revision}.
+     *
+     * <p>Every node must answer, unless its port refuses connections. A firewall around this node
+     * can also refuse connections, so this node must reach a majority.
+     */
+    public CompletionStage<Boolean> knowNothingAfter(long revision) {
+        List<NodeId> all = others.get();
+        List<NodeId> reached = all.stream().filter(network::reaches).toList();
+        int missing = all.size() - reached.size();
+        CompletionStage<Boolean> result =
+                CompletableFuture.completedStage(
+                        missing <= reached.size() && missing <= network.stoppedPeers());
+        for (NodeId node : reached) {
+            result = result.thenCombine(knowsNothingAfter(node, revision), Boolean::logicalAnd);
+        }
+        return result;
+    }
+
+    private CompletionStage<Boolean> knowsNothingAfter(NodeId node, long revision) {
+        int level = levelOf.applyAsInt(node);
+        if (level < FeatureLevel.DATABASE_REVISIONS.number()) {
+            // An older release cannot be asked, so this node relies on its hints.
+            return CompletableFuture.completedStage(level > 0);
+        }
+        return network.request(node, Topic.DATABASE_REVISION, NOTHING, Freshness.LAG_MAX)
+                .thenApply(answer -> ByteBuffer.wrap(answer).getLong() <= revision)
+                .exceptionally(_ -> false);
+    }
+}
