@@ -7,6 +7,9 @@ enum FaultKind {
     KILL_TWO("`kill -9` of two nodes"),
     KILL_ALL("`kill -9` of all nodes"),
     SUSPEND("`SIGSTOP` of a node"),
+    SHORT_STALLS("all nodes stall again and again, for up to 0.8 s"),
+    STALLS_IN_TURN("one node after the other stalls for up to 1.8 s"),
+    STARVED_CPU("other processes keep all cores busy"),
     CUT_ONE_WAY("one-way cut of a node"),
     CUT_BOTH_WAYS("two-way cut of a node"),
     CUT_ONE_LINK("cut between two of three nodes"),
@@ -48,6 +51,11 @@ enum FaultKind {
 
     String title() {
         return title;
+    }
+
+    /** Returns whether the fault only slows the nodes down, so that every write must succeed. */
+    boolean isSlowness() {
+        return this == SHORT_STALLS || this == STALLS_IN_TURN || this == STARVED_CPU;
     }
 
     boolean needsDatabase() {

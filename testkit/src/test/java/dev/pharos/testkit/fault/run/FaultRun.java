@@ -78,6 +78,9 @@ final class FaultRun implements AutoCloseable {
             }
             found.addAll(Loops.awaitNone(settling, () -> writers.lost(setAside)));
             found.addAll(writers.falseAbsences());
+            if (fault.isSlowness()) {
+                found.addAll(writers.failedWrites());
+            }
         }
         if (!earlier.isEmpty()) {
             Writers any = earlier.get(random.nextInt(earlier.size()));

@@ -58,6 +58,9 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
             case KILL_TWO -> restart(kill(victim, (victim + 1) % FaultCluster.SIZE));
             case KILL_ALL -> restart(kill(0, 1, 2));
             case SUSPEND -> suspend(victim, LONG);
+            case SHORT_STALLS -> new Slowness(cluster, random).stallAll();
+            case STALLS_IN_TURN -> new Slowness(cluster, random).stallInTurn(leader);
+            case STARVED_CPU -> new Slowness(cluster, random).starveCpu();
             case CUT_ONE_WAY -> {
                 boolean isOutgoing = random.nextBoolean();
                 isolate(victim, isOutgoing, !isOutgoing, LONG);

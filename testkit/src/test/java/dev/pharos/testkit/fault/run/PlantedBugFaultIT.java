@@ -26,7 +26,11 @@ final class PlantedBugFaultIT {
         return switch (promise) {
             case DURABLE -> new Bug("core.config.ConfigState.restore", FaultKind.KILL_ALL);
             case NO_FALSE_ABSENCE ->
-                    new Bug("server.cluster.raft.MemberMonitor.isolation", FaultKind.CUT_BOTH_WAYS);
+                    new Bug(
+                            "server.bootstrap.cluster.CatchUp.outdatedReason",
+                            FaultKind.CUT_BOTH_WAYS);
+            case SLOW_NODES_WRITE ->
+                    new Bug("server.spi.log.WaitRule.isOutageLasting", FaultKind.STALLS_IN_TURN);
             case LINEARIZABLE ->
                     new Bug("core.config.ConfigCommand$Expected.acceptsMd5", FaultKind.KILL_LEADER);
             case LISTENERS_FOLLOW ->

@@ -4,6 +4,7 @@ package dev.pharos.testkit.fault.run;
 enum Promise {
     DURABLE,
     NO_FALSE_ABSENCE,
+    SLOW_NODES_WRITE,
     LINEARIZABLE,
     LISTENERS_FOLLOW,
     LIVE_INSTANCES_STAY,

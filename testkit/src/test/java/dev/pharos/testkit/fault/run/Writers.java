@@ -38,6 +38,7 @@ final class Writers {
     private final ConcurrentNavigableMap<Long, String> instances = new ConcurrentSkipListMap<>();
     private final Queue<Promise.Violation> absences = new ConcurrentLinkedQueue<>();
 
+    private final Queue<Promise.Violation> failures = new ConcurrentLinkedQueue<>();
     private long faultNanos;
 
     /** Starts the clients; {@code name} is that of the round's group and service. */
@@ -53,28 +54,32 @@ final class Writers {
     }
 
     private void publish(int place, String dataId) {
-        if (cluster.http()
-                .send(cluster.node(place), "POST", config(dataId) + "&content=" + dataId)
-                .isOk()) {
+        if (write(place, config(dataId) + "&content=" + dataId)) {
             record(configs, dataId);
         }
     }
 
     private void register(int place, int port) {
         String ip = "198.51.100." + (place + 1); // outside of the allowed networks, so never probed
-        if (cluster.http()
-                .send(
-                        cluster.node(place),
-                        "POST",
-                        "/v1/ns/instance?ephemeral=false&serviceName="
-                                + name
-                                + "&ip="
-                                + ip
-                                + "&port="
-                                + port)
-                .isOk()) {
+        if (write(
+                place,
+                "/v1/ns/instance?ephemeral=false&serviceName="
+                        + name
+                        + "&ip="
+                        + ip
+                        + "&port="
+                        + port)) {
             record(instances, ip + ":" + port);
         }
+    }
+
+    /** Sends a write once, and returns whether it was acknowledged. */
+    private boolean write(int place, String target) {
+        Http.Answer answer = cluster.http().send(cluster.node(place), "POST", target);
+        if (!answer.isOk()) {
+            failures.add(Promise.SLOW_NODES_WRITE.broken(Instant.now() + " " + answer));
+        }
+        return answer.isOk();
     }
 
     private static void record(ConcurrentNavigableMap<Long, String> acknowledged, String write) {
@@ -145,6 +150,10 @@ final class Writers {
 
     List<Promise.Violation> falseAbsences() {
         return List.copyOf(absences);
+    }
+
+    List<Promise.Violation> failedWrites() {
+        return List.copyOf(failures);
     }
 
     /** Returns the acknowledged writes that a node lacks, except for the excused configurations. */
