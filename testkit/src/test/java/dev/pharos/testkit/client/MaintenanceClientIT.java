@@ -41,14 +41,6 @@ final class MaintenanceClientIT {
     /** Rounds that last longer than the instances of a moving client are kept. */
     private static final int ROUNDS_AFTER_A_MOVE = 44;
 
-    /**
-     * Raises the election timeout. Other tests can stall a node for longer than the default
-     * timeout, and the election that follows would refuse a write.
-     */
-    private static final String[] LONG_ELECTION_TIMEOUT = {
-        "--set", "pharos.raft.election-timeout=2s"
-    };
-
     @Test
     void restartsTheLeaderBehindNginx() throws IOException {
         underLoad(
@@ -74,7 +66,7 @@ final class MaintenanceClientIT {
     @Test
     void keepsClientsThatKnowOnlyTheDrainedNode() throws IOException {
         Path folder = FOLDER.resolve("single");
-        try (NodeCluster cluster = NodeCluster.start(folder, 3, LONG_ELECTION_TIMEOUT)) {
+        try (NodeCluster cluster = NodeCluster.start(folder, 3)) {
             NodeProcess node = cluster.awaitLeader();
             run(
                     node.address(),
@@ -93,9 +85,7 @@ final class MaintenanceClientIT {
     @Test
     void movesClientsToANodeOfTheLastRelease() throws Exception {
         Path folder = FOLDER.resolve("mixed");
-        try (NodeCluster cluster =
-                NodeCluster.startFrom(
-                        EarlierRelease.LAST.build(), folder, 3, LONG_ELECTION_TIMEOUT)) {
+        try (NodeCluster cluster = NodeCluster.startFrom(EarlierRelease.LAST.build(), folder, 3)) {
             NodeProcess upgraded = cluster.nodes().getFirst();
             NodeProcess earlier = cluster.nodes().getLast();
             upgraded.stop();
@@ -153,7 +143,7 @@ final class MaintenanceClientIT {
             throws IOException {
         assumeThat(kind.isInstalled()).as("%s is installed", kind).isTrue();
         Path folder = FOLDER.resolve(name);
-        try (NodeCluster cluster = NodeCluster.start(folder, 3, LONG_ELECTION_TIMEOUT);
+        try (NodeCluster cluster = NodeCluster.start(folder, 3);
                 ShippedProxy proxy =
                         new ShippedProxy(kind, folder.resolve("proxy"), cluster.nodes())) {
             for (NodeProcess node : cluster.nodes()) {

@@ -20,18 +20,13 @@ import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.CommitHandler;
-import dev.pharos.testkit.cluster.Repetitions;
 import dev.pharos.testkit.database.DatabaseKind;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("kinds")
 final class CommandLogContract {
     private static final int CALLERS = 4;
-    private static final int COMMANDS_EACH = Repetitions.of(25, 100);
+    private static final int COMMANDS_EACH = 100;
 
     enum Kind {
         RAFT,
@@ -72,7 +67,6 @@ final class CommandLogContract {
     private final SystemRuntime runtime =
             new SystemRuntime((_, failure) -> failure.printStackTrace());
     private final PausableCommitHandler commits = new PausableCommitHandler();
-    private final Set<ConfigCommand> undecided = ConcurrentHashMap.newKeySet();
     private final Kind kind;
     private CommandLog log;
 
@@ -106,12 +100,10 @@ final class CommandLogContract {
         for (CompletableFuture<Void> caller : callers) {
             answer(caller);
         }
-        assertThat(undecided).as("commands without an outcome").hasSizeLessThan(COMMANDS_EACH);
-        assertThat(commits.commands()).doesNotHaveDuplicates();
+        assertThat(commits.commands()).hasSize(CALLERS * COMMANDS_EACH).doesNotHaveDuplicates();
         assertThat(commits.threads()).hasSize(1);
         for (int caller = 0; caller < CALLERS; caller++) {
-            List<ConfigCommand> expected = new ArrayList<>(commandsOf(caller));
-            expected.removeAll(undecided);
+            List<ConfigCommand> expected = commandsOf(caller);
             assertThat(commits.commands().stream().filter(expected::contains).toList())
                     .as("in the order of caller %s, which waits for each response", caller)
                     .isEqualTo(expected);
@@ -178,28 +170,7 @@ final class CommandLogContract {
 
     private void appendAll(int caller) {
         for (ConfigCommand command : commandsOf(caller)) {
-            await().pollInSameThread().pollDelay(Duration.ZERO).until(() -> isTaken(command));
-        }
-    }
-
-    /**
-     * Appends a command, and returns false if the caller must repeat it. On a busy machine, the
-     * database or the leader can be lost for a moment. A refusal changes nothing. A command without
-     * an outcome may still be committed, so it is not repeated.
-     */
-    private boolean isTaken(ConfigCommand command) {
-        try {
             log.append(command).toCompletableFuture().join();
-            return true;
-        } catch (CompletionException failure) {
-            if (!(failure.getCause() instanceof FaultException refusal)) {
-                throw failure;
-            }
-            return switch (refusal.fault()) {
-                case Fault.Unavailable _, Fault.NoLeader _ -> false;
-                case Fault.OutcomeUnknown _ -> undecided.add(command);
-                default -> throw failure;
-            };
         }
     }
 

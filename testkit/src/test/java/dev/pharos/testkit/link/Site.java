@@ -16,12 +16,10 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -29,9 +27,6 @@ import java.util.stream.Stream;
  * Pharos, a Nacos or an r-nacos.
  */
 final class Site implements AutoCloseable {
-    /** Matches the refusals during an election, and in the moment after the election. */
-    private static final Pattern ELECTION =
-            Pattern.compile("503: (no leader|.*catching up with the leader)");
 
     static final String GROUP = "DEFAULT_GROUP";
     private static final String INSTANCE = "/v1/ns/instance";
@@ -242,17 +237,10 @@ final class Site implements AutoCloseable {
         return Cli.run(concat(concat(new String[] {"link"}, words), "--server", address));
     }
 
-    /**
-     * Runs {@code pharos link}, requires success, and returns the output. Repeats a command that
-     * was refused during an election, which a busy machine can cause at any time.
-     */
+    /** Runs {@code pharos link}, requires success, and returns the output. */
     String linkOk(String... words) {
-        Cli.Result result =
-                await().pollDelay(Duration.ZERO)
-                        .until(() -> link(words), one -> !ELECTION.matcher(one.text()).find());
-        // During an election, the audit entry can come later than the response.
-        boolean isDone = result.status() == 0 || result.text().contains("the change was made");
-        assertThat(isDone).as(result.text()).isTrue();
+        Cli.Result result = link(words);
+        assertThat(result.status()).as(result.text()).isZero();
         return result.text();
     }
 
