@@ -210,6 +210,9 @@ public final class GrpcConnection implements ClientConnection {
     Status overloaded(BufferBudget.Holding refused) {
         String what = refused.budget().overload().message();
         LoggedReason.OVERLOADED.warn(this, what);
+        if (isSetUp()) {
+            context.handler().overloaded(this);
+        }
         return Status.RESOURCE_EXHAUSTED.withDescription(what);
     }
 

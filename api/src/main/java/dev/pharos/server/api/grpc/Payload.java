@@ -159,7 +159,7 @@ public final class Payload {
     }
 
     /** Returns the error code, or 0 if the payload is not an error. */
-    int errorCode() {
+    public int errorCode() {
         return errorCode;
     }
 
@@ -231,7 +231,7 @@ public final class Payload {
     }
 
     /** Returns the memory that this payload takes. JSON that is not encoded yet takes none. */
-    long bytes() {
+    public long bytes() {
         return MemorySize.of(headers) + type.length() + clientIp.length() + json.length;
     }
 

@@ -30,6 +30,12 @@ public interface PayloadHandler {
     CompletionStage<Payload> request(GrpcConnection from, Payload request);
 
     /**
+     * Called when the gRPC server has no memory for a call on a connection that has been set up,
+     * and refuses the call.
+     */
+    default void overloaded(GrpcConnection connection) {}
+
+    /**
      * Called once when a client has set up its connection, before {@link #request} is called for
      * that connection.
      */

@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
@@ -77,6 +78,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     /** A response up to this size goes to the socket at once, so it is never refused. */
     private static final int SMALL_RESPONSE_BYTES = 8 << 10;
+
+    /**
+     * The least time between the request of a Nacos client and a response with the status 503. Some
+     * clients retry without a pause. The time is short, because a client fails over only after the
+     * response.
+     */
+    private static final Duration REFUSAL_DELAY = Duration.ofMillis(250);
 
     /** The memory limits that all connections of a server share. */
     record Memory(
@@ -389,21 +397,47 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             channel.eventLoop().execute(() -> answered(active, route, response));
             return;
         }
+        boolean isAwaited = current != null && current.call == active.call;
+        HttpResponse admitted = isAwaited ? admit(active.call, response) : response;
+        long delayNanos = isAwaited ? delayNanos(active, admitted) : 0;
+        if (delayNanos > 0) {
+            var _ =
+                    channel.eventLoop()
+                            .schedule(
+                                    () -> answered(active, route, admitted),
+                                    delayNanos,
+                                    TimeUnit.NANOSECONDS);
+            return;
+        }
         if (response.chunks().isPresent()) {
             // The source of a streamed response may still use the request.
             var _ = channel.closeFuture().addListener(_ -> active.body.close());
         } else {
             active.body.close();
         }
-        if (current != null && current.call == active.call) {
+        if (isAwaited) {
             current = null;
-            HttpResponse admitted = admit(active.call, response);
             respond(admitted, persistence(active, admitted), active.call.method().equals("HEAD"));
             reportAccess(active.call, route, admitted, System.nanoTime() - active.since);
             if (!decoder.isBusy) {
                 channel.flush();
             }
         }
+    }
+
+    /**
+     * Returns how much longer a response must wait. A connection serves one call at a time, so the
+     * limit on connections also limits the waiting responses.
+     */
+    private static long delayNanos(ActiveCall active, HttpResponse response) {
+        return response.status() == 503 && isFromSdk(active.call)
+                ? active.since + REFUSAL_DELAY.toNanos() - System.nanoTime()
+                : 0;
+    }
+
+    private static boolean isFromSdk(HttpCall call) {
+        return call.header("Client-Version").isPresent()
+                || call.header("User-Agent").orElse("").startsWith("Nacos-");
     }
 
     private ConnectionPersistence persistence(ActiveCall active, HttpResponse response) {

@@ -57,6 +57,7 @@ public final class RpcDispatcher implements PayloadHandler, SilentConnections {
     private final Map<GrpcConnection, ConnectedClient> clients = new ConcurrentHashMap<>();
     private final Services services;
     private final Redirects redirects;
+    private final RequestRetries retries;
     private final LockRpc locks;
 
     /**
@@ -107,6 +108,8 @@ public final class RpcDispatcher implements PayloadHandler, SilentConnections {
         this.services = services;
         NodeRuntime runtime = services.runtime();
         this.redirects = new Redirects(runtime, services.view(), services.readiness());
+        this.retries =
+                new RequestRetries(runtime, (from, again) -> answer(from, again, parsed(again)));
         Executor encoder = runtime.loop("encoder");
         this.listEncoder = new ListEncoder(services.instances(), encoder);
         table.putAll(
@@ -196,13 +199,30 @@ public final class RpcDispatcher implements PayloadHandler, SilentConnections {
 
     @Override
     public CompletionStage<Payload> request(GrpcConnection from, Payload request) {
+        JsonObject json = parsed(request);
+        CompletionStage<Payload> response = answer(from, request, json);
+        retries.watch(from, request, json, response);
+        return response;
+    }
+
+    @Override
+    public void overloaded(GrpcConnection connection) {
+        if (isNaming(connection)) {
+            retries.dropped(connection);
+        }
+    }
+
+    private static boolean isNaming(GrpcConnection connection) {
+        return NAMING.equals(connection.setup().labels().getOrDefault("module", NAMING));
+    }
+
+    private CompletionStage<Payload> answer(GrpcConnection from, Payload request, JsonObject json) {
         ConnectedClient client = clients.get(from);
         Answerer answerer = table.get(request.type());
         if (client == null || answerer == null) {
             throw new RequestRefusedException(301, "the connection has ended");
         }
         client.setUsed();
-        JsonObject json = parsed(request);
         CompletableFuture<Caller> caller = authenticate(client, request);
         if (caller.isDone()) {
             return dispatch(answerer, client, caller, request, json);
@@ -247,11 +267,7 @@ public final class RpcDispatcher implements PayloadHandler, SilentConnections {
                 : answered(answerer, call);
     }
 
-    /**
-     * Runs a handler, and converts a fault or a JSON type error to a failed response. The response
-     * has the type that the client expects for its request. A generic {@code ErrorResponse} would
-     * make the client retry.
-     */
+    /** Runs a handler, and converts a fault or a JSON type error to a failed response. */
     private static CompletionStage<Payload> answered(Answerer answerer, RpcCall call) {
         try {
             return answerer.answer(call);
@@ -279,7 +295,7 @@ public final class RpcDispatcher implements PayloadHandler, SilentConnections {
         ConnectedClient client = new ConnectedClient(connection, services, listEncoder);
         clients.put(connection, client);
         redirects.connected(client);
-        if (NAMING.equals(connection.setup().labels().getOrDefault("module", NAMING))) {
+        if (isNaming(connection)) {
             services.instances().connect(client.id());
         } else if (LOCK.equals(connection.setup().labels().get("module"))) {
             locks.connect(client);

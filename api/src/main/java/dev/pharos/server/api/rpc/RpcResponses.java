@@ -9,6 +9,7 @@ import dev.pharos.server.api.json.naming.ServiceJson;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.client.ServiceList;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -23,11 +24,20 @@ import java.util.function.Supplier;
  * different SDKs check different fields. No field is null.
  *
  * <p>Errors use the normal response type too, such as {@code InstanceResponse}. An {@code
- * ErrorResponse} would make the client retry.
+ * ErrorResponse} would make the client retry. The exceptions are in {@link #UNCHECKED_READS}.
  */
 final class RpcResponses {
+    static final int FAILED = 500;
+    static final int UNAVAILABLE = 503;
+
+    /**
+     * The reads that an unavailable node refuses with an {@code ErrorResponse}. The Go SDK would
+     * take their normal response type for an empty result, and would not use its snapshot.
+     */
+    private static final Set<String> UNCHECKED_READS =
+            Set.of("ConfigQueryRequest", "ServiceListRequest");
+
     private static final int OK = 200;
-    private static final int FAILED = 500;
     private static final int UNFIT = 400;
     private static final int FEW_INSTANCES = 100;
 
@@ -116,7 +126,11 @@ final class RpcResponses {
     static Payload refused(RpcCall call, int errorCode, String message, Consumer<JsonWriter> more) {
         Consumer<JsonWriter> head =
                 json -> head(json, call, FAILED, errorCode).text("message", message);
-        return Payload.of(type(call), JsonWriter.object(head.andThen(more)))
+        boolean isGeneric =
+                errorCode == UNAVAILABLE && UNCHECKED_READS.contains(call.request().type());
+        return Payload.of(
+                        isGeneric ? "ErrorResponse" : type(call),
+                        JsonWriter.object(head.andThen(more)))
                 .withErrorCode(errorCode);
     }
 
@@ -158,7 +172,7 @@ final class RpcResponses {
             case Fault.Denied _, Fault.Unauthenticated _ -> 403;
             case Fault.NotFound _ -> 404;
             case Fault.Conflict _, Fault.OutcomeUnknown _ -> 500;
-            case Fault.Busy _, Fault.NoLeader _, Fault.Unavailable _ -> 503;
+            case Fault.Busy _, Fault.NoLeader _, Fault.Unavailable _ -> UNAVAILABLE;
         };
     }
 

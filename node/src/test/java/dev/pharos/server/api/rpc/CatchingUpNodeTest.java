@@ -2,6 +2,7 @@ package dev.pharos.server.api.rpc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.model.Fault;
@@ -22,6 +23,7 @@ import dev.pharos.server.spi.store.ConfigHistoryStore;
 import dev.pharos.server.state.StateMachines;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -189,7 +191,11 @@ final class CatchingUpNodeTest {
         RpcProbe client = node.client();
         for (String asked : new String[] {"ConfigQueryRequest", "ConfigBatchListenRequest"}) {
             Payload answer = client.ask(asked, asked.contains("Query") ? "{" + KEY + "}" : LISTEN);
-            assertThat(answer.type()).startsWith("Config").endsWith("Response");
+            assertThat(answer.type())
+                    .isEqualTo(
+                            asked.contains("Query")
+                                    ? "ErrorResponse"
+                                    : "ConfigChangeBatchListenResponse");
             assertThat(RpcNode.body(answer).number("errorCode", 0)).isEqualTo(503);
             assertThat(RpcNode.body(answer).text("message", "")).isEqualTo(CAUSE);
         }
@@ -206,6 +212,33 @@ final class CatchingUpNodeTest {
         assertThat(subscribe(client, "none").number("resultCode", 0)).isEqualTo(200);
         assertThat(client.ask("ConfigQueryRequest", "{" + KEY + "}").type())
                 .isEqualTo("ConfigQueryResponse");
+    }
+
+    @Test
+    void pushesToARefusedSubscriberOnceItKnowsTheService() {
+        RpcProbe client = node.client();
+        assertThat(subscribe(client, "late").number("errorCode", 0)).isEqualTo(503);
+        node.http("POST", "/nacos/v1/ns/instance?serviceName=late&ip=127.0.0.9&port=80");
+        assertThat(hosts(client.next())).as("the first push").hasSize(1);
+    }
+
+    @Test
+    void answersTheProbeOfDubbo() {
+        String probe = "{'serviceName':'Dubbo-Nacos-Test','groupName':'DEFAULT_GROUP'}";
+        assertThat(RpcNode.ask(node.client(), "ServiceQueryRequest", probe).flag("success", false))
+                .isTrue();
+    }
+
+    @Test
+    void slowsDownAnHttpClientThatRetriesWithoutAPause() {
+        String read = "/nacos/v1/" + READS.getFirst();
+        long startNanos = System.nanoTime();
+        for (int i = 0; i < 8; i++) {
+            assertThatThrownBy(() -> node.http("GET", read, "Nacos-Java-Client:v1.4.8"))
+                    .hasMessageContaining("503 " + CAUSE);
+        }
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+                .isGreaterThan(Duration.ofSeconds(2));
     }
 
     @Test

@@ -56,6 +56,12 @@ public final class InstanceService {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceService.class);
     private static final Duration DISCONNECT_RETRY_DELAY = Duration.ofMillis(200);
 
+    /**
+     * Dubbo starts only if it can query this service. The service never has instances, so even a
+     * node that is behind can answer.
+     */
+    private static final String DUBBO_PROBE = "Dubbo-Nacos-Test";
+
     private final NodeRuntime runtime;
     private final NamingValidator validator;
     private final NamingWriter writer;
@@ -467,7 +473,9 @@ public final class InstanceService {
 
     /** Works like {@link #view(Caller, ServiceName)}, but checks no permission. */
     EncodedValue<ServiceView> view(ServiceName service) {
-        return orEmpty(service, stateMachine.findConclusively(service));
+        return service.name().equals(DUBBO_PROBE)
+                ? localView(service)
+                : orEmpty(service, stateMachine.findConclusively(service));
     }
 
     private EncodedValue<ServiceView> orEmpty(
