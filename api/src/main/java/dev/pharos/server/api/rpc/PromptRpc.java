@@ -25,8 +25,7 @@ record PromptRpc(AssetService assets, Executor tasks) implements Answerer {
         String md5 = call.text("md5").orElse("");
         return CompletableFuture.supplyAsync(
                         () -> assets.prompt(call.caller(), name, selector), tasks)
-                .thenApply(prompt -> response(call, prompt, md5))
-                .exceptionally(failure -> RpcResponses.failed(call, failure));
+                .thenApply(prompt -> response(call, prompt, md5));
     }
 
     private static Payload response(RpcCall call, Prompt prompt, String md5) {

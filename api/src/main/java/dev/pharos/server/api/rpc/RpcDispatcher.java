@@ -128,9 +128,18 @@ public final class RpcDispatcher implements PayloadHandler, SilentConnections {
         table.put("NamingFuzzyWatchRequest", redirects.over(names));
         var keys = new PatternRpc<>(runtime, services.configPatterns(), NameFormat.CONFIGS);
         table.put("ConfigFuzzyWatchRequest", redirects.over(keys));
-        table.putAll(new McpRpc(services.mcpServers(), encoder).table());
-        table.put("QueryPromptRequest", new PromptRpc(services.assets(), runtime.tasks()));
-        table.putAll(new AgentRpc(services.agents(), encoder).table());
+        new McpRpc(services.mcpServers(), encoder).table().forEach(this::putGuarded);
+        putGuarded("QueryPromptRequest", new PromptRpc(services.assets(), runtime.tasks()));
+        new AgentRpc(services.agents(), encoder).table().forEach(this::putGuarded);
+    }
+
+    /**
+     * Adds a handler whose data is stored as configurations. It answers "not found" only while this
+     * node is current.
+     */
+    private void putGuarded(String type, Answerer handler) {
+        table.put(
+                type, redirects.over(call -> services.configs().guard(() -> handler.answer(call))));
     }
 
     /** Returns the component that redirects clients to other nodes. */

@@ -166,8 +166,8 @@ final class MemberMonitor implements MemberHealth {
         } else if (freshness().wasConfirmed() && log.progress.isMajoritySilent()) {
             cause =
                     new Phrase(
-                            "node {name} has had no recent contact with a majority of the nodes, so its"
-                                    + " data may be out of date");
+                            "node {name} has had no recent contact with a majority of the nodes,"
+                                    + " so its data may be out of date");
         } else {
             cause = new Phrase("node {name} is catching up with the cluster");
         }

@@ -322,16 +322,22 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      * Returns the reason why this node refuses commands, or empty if it accepts them. Thread-safe.
      */
     public Optional<Fault> refusal() {
-        return Optional.ofNullable(availability.refusal()).or(this::lagBehindLeader);
+        return Optional.ofNullable(availability.refusal())
+                .or(() -> outdatedIf(leaderTracker.reachableLeader().isPresent()));
     }
 
-    /** Returns why this node is not current, unless the only cause is a missing leader. */
+    /** Returns why this node is not current, unless the only cause is a missing majority. */
     public Optional<Fault> lagBehindLeader() {
-        return monitor.flatMap(MemberMonitor::outdatedReason)
-                .filter(
-                        _ ->
-                                leaderTracker.reachableLeader().isPresent()
-                                        || health().diskTrouble().isPresent());
+        return outdatedIf(!progress.isMajoritySilent());
+    }
+
+    /**
+     * Returns why this node is not current, if the condition holds or the node's own disk is the
+     * cause.
+     */
+    private Optional<Fault> outdatedIf(boolean condition) {
+        return monitor.filter(one -> condition || one.diskTrouble().isPresent())
+                .flatMap(MemberMonitor::outdatedReason);
     }
 
     /** Explains why the barriers of this node do not succeed in time. */

@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.cluster.raft.storage.SimDisk;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.cluster.RaftRole;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -152,13 +153,19 @@ final class RaftGroupTest {
     }
 
     @Test
-    void deposesALeaderWithoutAMajorityAndResendsItsWrite() throws Exception {
+    void deposesALeaderWithoutAMajority() {
+        ThreeMembersInProcess.RunningMember old = group.member(group.leader());
+        group.hub().isolate(old.id());
+        await().untilAsserted(() -> assertThat(old.leader()).isEmpty());
+    }
+
+    @Test
+    void resendsTheWriteOfAReplacedLeader() throws Exception {
         answer(group.member(group.leader()).log().append(remove("before")));
         int first = group.leader();
         ThreeMembersInProcess.RunningMember old = group.member(first);
         group.hub().isolate(old.id());
-        CompletionStage<ConfigOutcome> alone = old.log().append(remove("alone"));
-        await().until(() -> old.leader().isEmpty());
+        CompletionStage<ConfigOutcome> alone = old.log().append(remove("alone"), Deadline.OPERATOR);
         ThreeMembersInProcess.RunningMember other = group.member((first + 1) % 3);
         await().until(() -> other.leader().filter(id -> !id.equals(old.id())).isPresent());
         answer(other.log().append(remove("elsewhere")));

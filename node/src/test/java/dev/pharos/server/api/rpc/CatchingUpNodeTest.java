@@ -137,6 +137,26 @@ final class CatchingUpNodeTest {
         assertThat(node.status("POST", poll)).isEqualTo("503 " + CAUSE);
     }
 
+    /** The services of these features do not check whether the node is current. */
+    @Test
+    void refusesEveryNotFoundWhileItIsNotCurrent() {
+        lack = Optional.empty();
+        List<String> paths =
+                List.of("ai/mcp?mcpName=none", "ai/a2a?agentName=none", "ops/link?name=none");
+        for (String path : paths) {
+            assertThat(node.status("GET", "/nacos/v3/admin/" + path)).as(path).startsWith("503");
+        }
+        RpcProbe client = node.client();
+        String query = "{\"mcpName\":\"none\"}";
+        assertThat(RpcNode.ask(client, "QueryMcpServerRequest", query).number("errorCode", 0))
+                .isEqualTo(503);
+
+        fill();
+        for (String path : paths) {
+            assertThat(node.status("GET", "/nacos/v3/admin/" + path)).as(path).startsWith("404");
+        }
+    }
+
     @Test
     void refusesChangesOfUnknownServicesAsUnavailable() {
         String threshold = "/nacos/v1/ns/service?serviceName=none&protectThreshold=0";

@@ -22,7 +22,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -112,7 +111,7 @@ public final class AssetService {
 
     /** Returns the online version of a skill that a client asks for. */
     public SkillFiles skill(Caller caller, AssetName name, Selector selector) {
-        return require(name, selector, () -> findSkill(caller, name, selector));
+        return findSkill(caller, name, selector).orElseThrow(() -> missing(name, selector));
     }
 
     private Optional<SkillFiles> findSkill(Caller caller, AssetName name, Selector selector) {
@@ -136,7 +135,8 @@ public final class AssetService {
             return store.read(caller, name.published(), Prompt.class)
                     .orElseThrow(() -> missing(name, selector));
         }
-        Version version = require(name, selector, () -> findOnline(caller, name, selector));
+        Version version =
+                findOnline(caller, name, selector).orElseThrow(() -> missing(name, selector));
         return prompt(caller, name, version);
     }
 
@@ -153,17 +153,7 @@ public final class AssetService {
 
     /** Returns the version that an operator asks for, whatever its status is. */
     public Version version(Caller caller, AssetName name, Selector selector) {
-        return require(name, selector, () -> selector.in(get(caller, name).asset()));
-    }
-
-    /**
-     * Returns the version that {@code search} finds, or throws "not found". A node that may lack
-     * recent changes reports that cause instead, because clients treat "not found" as a deletion.
-     */
-    private <T> T require(AssetName name, Selector selector, Supplier<Optional<T>> search) {
-        return versions.configs()
-                .findConclusively(search)
-                .orElseThrow(() -> missing(name, selector));
+        return selector.in(get(caller, name).asset()).orElseThrow(() -> missing(name, selector));
     }
 
     /**

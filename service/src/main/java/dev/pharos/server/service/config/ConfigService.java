@@ -23,6 +23,7 @@ import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.client.EncodedValue;
+import dev.pharos.server.spi.log.CatchUpStatus;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.List;
 import java.util.Optional;
@@ -166,12 +167,9 @@ public final class ConfigService {
         return stateMachine.findConclusively(() -> stateMachine.find(key));
     }
 
-    /**
-     * Runs a search that reads configurations. Throws a {@code FaultException} if this node is
-     * still catching up, or if the search finds nothing and this node may lack recent changes.
-     */
-    public <T> Optional<T> findConclusively(Supplier<Optional<T>> search) {
-        return stateMachine.findConclusively(search);
+    /** Runs a read of data that is stored as configurations. See {@link CatchUpStatus#guard}. */
+    public <T> CompletionStage<T> guard(Supplier<CompletionStage<T>> read) {
+        return stateMachine.catchUpStatus().guard(read);
     }
 
     /** Returns the current main version of a configuration. */

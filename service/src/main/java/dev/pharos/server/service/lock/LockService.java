@@ -46,12 +46,6 @@ public final class LockService implements AutoCloseable {
      */
     private static final Duration HOLD = Duration.ofSeconds(12);
 
-    /**
-     * How long a lock request without an owner is retried while there is no leader. Nacos clients
-     * up to 3.2 send such requests, and they wait only 3 s for a response.
-     */
-    private static final Duration OWNERLESS_HOLD = Duration.ofMillis(1_500);
-
     private static final Duration RETRY = Duration.ofMillis(100);
 
     private final NodeRuntime runtime;
@@ -244,8 +238,10 @@ public final class LockService implements AutoCloseable {
         if (refusal.isPresent()) {
             return OutcomeStages.refused(refusal.get());
         }
-        Duration hold = claim.owner().isEmpty() ? OWNERLESS_HOLD : HOLD;
-        return attempt(claim.client(), command, runtime.steadyMillis() + hold.toMillis());
+        // Nacos clients up to 3.2 send no owner. They wait only 3 s, which is one deadline.
+        return claim.owner().isEmpty()
+                ? cluster.log().append(command)
+                : attempt(claim.client(), command, runtime.steadyMillis() + HOLD.toMillis());
     }
 
     private CompletionStage<LockOutcome> attempt(
