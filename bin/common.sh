@@ -225,6 +225,46 @@ said_to_jvm() {
     say "${PHAROS_JAVA_OPTS:-} ${CUSTOM_NACOS_MEMORY:-} ${JAVA_OPT:-} ${JAVA_OPTS:-} ${JAVA_OPT_EXT:-}"
 }
 
+# Prints each word of the input on its own line. Quotes group words as they do for Java, and are kept.
+split_words() { LC_ALL=C grep -oE "([^[:space:]\"']|\"[^\"]*\"|'[^']*')+" || :; }
+
+# split_options TEXT: prints each JVM option on its own line. Replaces a file of options by its content.
+split_options() {
+    say "$1" | split_words | while IFS= read -r option; do
+        case $option in
+            @* | -XX:VMOptionsFile=*)
+                option=${option#-XX:VMOptionsFile=}
+                sed 's/^#.*//; s/[[:space:]]#.*//' "$(say "${option#@}" | tr -d "\"'")" 2>/dev/null | split_words
+                ;;
+            *) say "$option" ;;
+        esac
+    done
+}
+
+# cli_options TEXT: prints the JVM options that suit the command line, such as trust stores and memory
+# limits. Collectors, agents, JMX and logs would conflict with its own flags or with the running node.
+cli_options() {
+    split_options "$1" | while IFS= read -r option; do
+        case ${option#[\"\']} in
+            -XX:MaxRAM* | -XX:MaxHeapSize=* | -XX:?UseContainerSupport | -XX:UseSVE=* | -XX:UseAVX=*) ;;
+            -XX:* | -Xm[sn]* | -Xlog* | -verbose* | -Dcom.sun.management*) continue ;;
+            -agent* | -javaagent* | -Xrun* | -Xdebug) continue ;;
+        esac
+        printf '%s ' "$option"
+    done
+}
+
+# Removes the node's options from the variables that every JVM reads.
+keep_cli_options() {
+    JAVA_TOOL_OPTIONS=${JAVA_TOOL_OPTIONS:+$(cli_options "$JAVA_TOOL_OPTIONS")}
+    JDK_JAVA_OPTIONS=${JDK_JAVA_OPTIONS:+$(cli_options "$JDK_JAVA_OPTIONS")}
+    _JAVA_OPTIONS=${_JAVA_OPTIONS:+$(cli_options "$_JAVA_OPTIONS")}
+    # Java prints a notice even for an empty variable.
+    [ -n "$JAVA_TOOL_OPTIONS" ] || unset JAVA_TOOL_OPTIONS
+    [ -n "$JDK_JAVA_OPTIONS" ] || unset JDK_JAVA_OPTIONS
+    [ -n "$_JAVA_OPTIONS" ] || unset _JAVA_OPTIONS
+}
+
 # Prints the flags for the heap size, from the variables of Nacos' container image. Without a limit the
 # JVM may use a quarter of the memory of the machine or container, but at least the initial heap size,
 # which is therefore 256 MB, unless small_start_flag lowers it. With ulimit -v the heap is small,
@@ -276,6 +316,10 @@ kilobytes() {
 # short in larger heaps. Both return memory to the system when an idle node requests a collection, the
 # serial one at once.
 collector_flag() {
+    if split_options "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" |
+        grep -q -e '-XX:+Use.*GC$'; then
+        return
+    fi
     limit=
     for word in $(memory_flags) $(said_to_jvm); do
         case $word in
@@ -380,6 +424,7 @@ run_java() {
         C | POSIX) export LC_ALL=C.UTF-8 ;;
         *) [ -z "$(locale 2>&1 >/dev/null)" ] || export LC_ALL=C.UTF-8 ;;
     esac
+    [ "$2" != cli ] || keep_cli_options
     jars=$(LC_ALL=C && cd "$lib" && cksum ./*.jar | cksum) # LC_ALL for their order
     archive=$lib/$2-${jars% *}.aot
     flags=$3
@@ -589,6 +634,7 @@ stop_node() {
 settings_of_jvm() {
     for word in $(said_to_jvm); do
         case $word in
+            -Dcom.sun.management*) ;; # The node has the JMX port.
             -D?* | -Xm[snx]* | -XX:*RAMPercentage=*) say "$word" ;;
         esac
     done

@@ -61,6 +61,44 @@ final class StartupScriptTest {
     }
 
     @Test
+    void runsCommandsBesideANodeThatHasOptionsForEveryJvm() throws Exception {
+        String jmx =
+                "-D#.host=127.0.0.1 -D#.authenticate=false -D#.ssl=false -D#.port="
+                                .replace("#", "com.sun.management.jmxremote")
+                        + FreePorts.forNode();
+        String debugger =
+                "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:"
+                        + FreePorts.forNode();
+        String kept = "-Djavax.net.ssl.trustStorePassword='a  -XX:b *'";
+        Map<String, String> variables =
+                Map.of(
+                        "PHAROS_JAVA_OPTS",
+                        "-XX:TieredStopAtLevel=1",
+                        "JAVA_TOOL_OPTIONS",
+                        jmx + " " + kept,
+                        "JDK_JAVA_OPTIONS",
+                        "@" + write("options", "# for the node\n" + debugger),
+                        "_JAVA_OPTIONS",
+                        "-XX:+UseParallelGC");
+        ProcessResult started = start(variables, "-m", "standalone");
+        assertThat(started.status()).as(started.text()).isZero();
+
+        ProcessResult status =
+                distribution.script(
+                        variables, "pharos", "status", "--data", home.resolve("data").toString());
+        assertThat(status.status()).as(status.text()).isZero();
+        assertThat(status.text()).contains(kept);
+        ProcessResult settings =
+                distribution.script(
+                        Map.of("JAVA_OPT", jmx, "MODE", "standalone"),
+                        "pharos",
+                        "settings",
+                        "--home",
+                        home.toString());
+        assertThat(settings.status()).as(settings.text()).isZero();
+    }
+
+    @Test
     void readsTheModeFromTheSettingsFile() throws Exception {
         write("conf/application.properties", "nacos.standalone = true\n");
 

@@ -59,6 +59,31 @@ final class WindowsTest {
     }
 
     @Test
+    void runsCommandsWithoutTheAgentsOfTheNode() throws Exception {
+        Path home = unpack("options");
+        String kept = "-Djavax.net.ssl.trustStorePassword=\"a! &b\" -Dhttp.nonProxyHosts=a|b";
+        Map<String, String> variables =
+                Map.of(
+                        "JAVA_HOME",
+                        "C:\\Java 25 (x64)",
+                        "JAVA_TOOL_OPTIONS",
+                        "-javaagent:missing.jar " + kept);
+
+        ProcessResult status = wine.cmd(home, variables, PHAROS, "status");
+        assertThat(status.status()).as(status.text()).isEqualTo(3);
+        assertThat(status.text()).contains(kept.replace('"', '\''));
+        Map<String, String> ofNode =
+                Map.of(
+                        "JAVA_HOME",
+                        "C:\\Java 25 (x64)",
+                        "JAVA_OPT",
+                        "-javaagent:missing.jar -Dserver.port=8123");
+        assertThat(wine.cmd(home, ofNode, PHAROS, "settings", "-m", "standalone").text())
+                .containsPattern("server.port +8123");
+        assertThat(wine.cmd(home, variables, SHUTDOWN).text()).startsWith("no node runs on C:");
+    }
+
+    @Test
     void keepsDataThroughAKillAStopAndARestore() throws Exception {
         Path home = unpack("alone");
         int port = FreePorts.forNode();
