@@ -88,7 +88,9 @@ func (sdk *client) Batch(service, group string, all []driver.Registration) (bool
 }
 
 func (sdk *client) Healthy() bool {
-	return sdk.naming.ServerHealthy()
+	// Version 2.2 does not have this method.
+	naming, ok := sdk.naming.(interface{ ServerHealthy() bool })
+	return !ok || naming.ServerHealthy()
 }
 
 func (sdk *client) Publish(dataID, group, content string) (bool, error) {

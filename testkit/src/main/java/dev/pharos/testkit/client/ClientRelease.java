@@ -35,6 +35,8 @@ public enum ClientRelease {
     PYTHON_3_2("nacos-sdk-python", "python/nacos-3.2/requirements.txt", "sdk-python=="),
     /** Go, HTTP v1 and UDP push. */
     GO_1_1("nacos-sdk-go", "go/go.mod", "nacos-sdk-go v"),
+    /** Go, gRPC; does not check whether a read was refused. */
+    GO_2_2("nacos-sdk-go", "go/sdk22.mod", "nacos-sdk-go/v2 v"),
     /** Go, gRPC. */
     GO_2_3("nacos-sdk-go", "go/go.mod", "nacos-sdk-go/v2 v"),
     /** Rust, gRPC. */
@@ -113,7 +115,7 @@ public enum ClientRelease {
     /** Returns whether it keeps a connection, with which its instances end. */
     public boolean grpc() {
         return switch (this) {
-            case NACOS_2_5, NACOS_3_1, NACOS_3_2, PYTHON_3_2, GO_2_3, RUST -> true;
+            case NACOS_2_5, NACOS_3_1, NACOS_3_2, PYTHON_3_2, GO_2_2, GO_2_3, RUST -> true;
             case NACOS_1_1, NACOS_1_4, NPM, PYTHON_2_0, GO_1_1, MAINTAINER -> false;
         };
     }
@@ -128,7 +130,7 @@ public enum ClientRelease {
             case PYTHON_2_0 -> "[list-naming-instance]"; // it receives no pushes
             case PYTHON_3_2 -> "received naming push service info";
             case GO_1_1 -> "receive push";
-            case GO_2_3 -> "naming push response success";
+            case GO_2_2, GO_2_3 -> "naming push response success";
             case MAINTAINER -> throw new IllegalStateException(this + " does not subscribe");
         };
     }
@@ -162,7 +164,8 @@ public enum ClientRelease {
         return switch (this) {
             case NACOS_1_1, NACOS_1_4, NPM, PYTHON_2_0, GO_1_1, MAINTAINER ->
                     Duration.ofSeconds(25);
-            case NACOS_2_5, NACOS_3_1, NACOS_3_2, PYTHON_3_2, GO_2_3 -> Duration.ofMinutes(1);
+            case NACOS_2_5, NACOS_3_1, NACOS_3_2, PYTHON_3_2, GO_2_2, GO_2_3 ->
+                    Duration.ofMinutes(1);
             case RUST -> Duration.ofSeconds(90);
         };
     }
@@ -181,6 +184,7 @@ public enum ClientRelease {
             case PYTHON_2_0 -> python("nacos-2.0", "sync");
             case PYTHON_3_2 -> python("nacos-3.2", "async");
             case GO_1_1 -> List.of(sdk().file("target/sdk1"));
+            case GO_2_2 -> List.of(sdk().file("target/sdk22"));
             case GO_2_3 -> List.of(sdk().file("target/sdk2"));
             case RUST -> List.of(sdk().file("target/debug/nacos-client"));
         };
@@ -196,6 +200,7 @@ public enum ClientRelease {
             case PYTHON_2_0 -> SdkBuild.pythonSync();
             case PYTHON_3_2 -> SdkBuild.pythonAsync();
             case GO_1_1, GO_2_3 -> SdkBuild.go();
+            case GO_2_2 -> SdkBuild.go22();
             case RUST -> SdkBuild.rust();
             default -> throw new IllegalStateException(this + " is not an SDK of its own build");
         };

@@ -28,9 +28,14 @@ final class Installation {
      * @param sources the files that it depends on, below that folder
      */
     Installation(String module, String sources) {
+        this(module, sources, Path.of(module, sources).normalize().getFileName().toString());
+    }
+
+    /** Describes one of several installations that have the same sources. */
+    Installation(String module, String sources, String name) {
         this.folder = ClientWorkspace.clients().resolve(module);
         this.sources = folder.resolve(sources).normalize();
-        this.name = this.sources.getFileName().toString();
+        this.name = name;
     }
 
     /** Installs; returns one line with the reason if that is not possible here. */

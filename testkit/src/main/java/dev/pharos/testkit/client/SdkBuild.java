@@ -55,6 +55,21 @@ final class SdkBuild {
                     List.of(
                             List.of("./go.sh", "build", "-o", "target/", "./sdk1", "./sdk2"),
                             List.of("./go.sh", "vet", "./driver", "./sdk1", "./sdk2")));
+    private static final SdkBuild GO_2_2 =
+            new SdkBuild(
+                    new Installation("go", ".", "sdk22"),
+                    GO.tool,
+                    Optional.empty(),
+                    List.of(List.of("./go.sh", "mod", "download", "-modfile=sdk22.mod")),
+                    List.of(
+                            List.of(
+                                    "./go.sh",
+                                    "build",
+                                    "-modfile=sdk22.mod",
+                                    "-o",
+                                    "target/sdk22",
+                                    "./sdk2")));
+
     private static final SdkBuild RUST =
             new SdkBuild(
                     new Installation("rust", "."),
@@ -152,6 +167,11 @@ final class SdkBuild {
     /** Returns both generations of the Go SDK. */
     static SdkBuild go() {
         return GO;
+    }
+
+    /** Returns the Go SDK 2.2, which uses the driver of the newest version. */
+    static SdkBuild go22() {
+        return GO_2_2;
     }
 
     /** Returns the Rust SDK. */

@@ -23,6 +23,7 @@ final class MixedClientIT {
         fixture = new ClientFixture("mixed");
         for (ClientRelease release : ClientRelease.values()) {
             if (release != ClientRelease.MAINTAINER
+                    && release != ClientRelease.GO_2_2
                     && (UnderTestExtension.ALL || !release.isOptional())
                     && release.possible()) {
                 ClientProcess client = fixture.client(release, release.name());
