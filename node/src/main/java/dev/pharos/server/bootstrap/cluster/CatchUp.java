@@ -7,6 +7,7 @@ import dev.pharos.server.spi.cluster.MemberHealth;
 import dev.pharos.server.spi.log.CatchUpStatus;
 import dev.pharos.server.spi.log.Freshness;
 import dev.pharos.server.state.StateMachines;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -17,6 +18,12 @@ import java.util.concurrent.CompletableFuture;
  */
 public record CatchUp(RaftLog log, ClusterRuntime cluster, CompletableFuture<Void> begun)
         implements CatchUpStatus {
+    /**
+     * The time that providers get to register at a node that has started without a leader. Until
+     * then, an empty list could make a consumer forget living providers.
+     */
+    private static final Duration REGISTERING = Duration.ofSeconds(20);
+
     /**
      * Gives the state machines their catch-up status, and waits briefly for this node to catch up,
      * so that its first responses have current data. The wait is short, because the node must also
@@ -46,7 +53,9 @@ public record CatchUp(RaftLog log, ClusterRuntime cluster, CompletableFuture<Voi
      */
     @Override
     public Optional<Fault> incompleteReason() {
-        return staleReason().or(log::lagBehindLeader);
+        boolean awaitsProviders =
+                !begun.isDone() && log.health().freshness().lag().compareTo(REGISTERING) < 0;
+        return awaitsProviders ? Optional.of(cause()) : staleReason().or(log::lagBehindLeader);
     }
 
     private Optional<Fault> outdatedReason() {
