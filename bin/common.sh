@@ -634,7 +634,7 @@ stop_node() {
 settings_of_jvm() {
     for word in $(said_to_jvm); do
         case $word in
-            -Dcom.sun.management*) ;; # The node has the JMX port.
+            -Dcom.sun.management*) ;; # The running node already uses the JMX port.
             -D?* | -Xm[snx]* | -XX:*RAMPercentage=*) say "$word" ;;
         esac
     done

@@ -12,7 +12,7 @@ if "%~1"=="doctor" goto like_a_start
 exit /b %errorlevel%
 
 :like_a_start
-rem The node has the JMX port and the debug port.
+rem The running node already uses the JMX port and the debug port.
 set CLI_OPTIONS=-Dunused %PHAROS_JAVA_OPTS% %JAVA_OPT% %JAVA_OPTS%
 set CLI_OPTIONS=%CLI_OPTIONS: -Dcom.sun.management= -Dunused%
 set CLI_OPTIONS=%CLI_OPTIONS: -agent= -Dunused%

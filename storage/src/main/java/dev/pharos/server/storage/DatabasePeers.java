@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -54,32 +55,34 @@ public record DatabasePeers(
     }
 
     /**
-     * Returns whether it is certain that no running node has a change after {@code revision}.
+     * Asks the other nodes for their last revisions, and passes each answer to {@code revisions}.
+     * The result tells whether all running nodes have answered.
      *
-     * <p>Every node must answer, unless its port refuses connections. A firewall around this node
-     * can also refuse connections, so this node must reach a majority.
+     * <p>A node counts as stopped if its port refuses connections. A firewall around this node can
+     * also refuse connections, so this node must reach a majority.
      */
-    public CompletionStage<Boolean> knowNothingAfter(long revision) {
+    public CompletionStage<Boolean> askRevisions(LongConsumer revisions) {
         List<NodeId> all = others.get();
-        List<NodeId> reached = all.stream().filter(network::reaches).toList();
-        int missing = all.size() - reached.size();
+        List<NodeId> running = all.stream().filter(node -> !network.isStopped(node)).toList();
         CompletionStage<Boolean> result =
-                CompletableFuture.completedStage(
-                        missing <= reached.size() && missing <= network.stoppedPeers());
-        for (NodeId node : reached) {
-            result = result.thenCombine(knowsNothingAfter(node, revision), Boolean::logicalAnd);
+                CompletableFuture.completedStage(2 * running.size() >= all.size());
+        for (NodeId node : running) {
+            result = result.thenCombine(ask(node, revisions), Boolean::logicalAnd);
         }
         return result;
     }
 
-    private CompletionStage<Boolean> knowsNothingAfter(NodeId node, long revision) {
+    private CompletionStage<Boolean> ask(NodeId node, LongConsumer revisions) {
         int level = levelOf.applyAsInt(node);
+        if (level == 0 || !network.reaches(node)) {
+            return CompletableFuture.completedStage(false);
+        }
         if (level < FeatureLevel.DATABASE_REVISIONS.number()) {
             // An older release cannot be asked, so this node relies on its hints.
-            return CompletableFuture.completedStage(level > 0);
+            return CompletableFuture.completedStage(true);
         }
         return network.request(node, Topic.DATABASE_REVISION, NOTHING, Freshness.LAG_MAX)
-                .thenApply(answer -> ByteBuffer.wrap(answer).getLong() <= revision)
-                .exceptionally(_ -> false);
+                .thenAccept(answer -> revisions.accept(ByteBuffer.wrap(answer).getLong()))
+                .handle((_, failure) -> failure == null);
     }
 }

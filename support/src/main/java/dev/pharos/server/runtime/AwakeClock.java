@@ -5,8 +5,8 @@ import java.util.function.LongSupplier;
 
 /**
  * A monotonic clock that stands still while the process is paused, for example by a garbage
- * collection or a CPU limit. The clock cannot pass the time of its next tick until that tick has
- * run. So a thread that resumes before the timer thread also sees the right time.
+ * collection or a CPU limit. Between two ticks, the clock advances by at most one interval. So a
+ * pause is left out even before the timer thread resumes.
  *
  * <p>Only one thread may call {@link #tick}. Any thread may read the clock.
  */

@@ -66,7 +66,8 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     }
 
     /**
-     * Advances the clock of {@link #awakeNanos}. The ticks share the wake-ups of periodic tasks.
+     * Advances the clock of {@link #awakeNanos}. Ticks are aligned with the periodic tasks, so that
+     * they cause no extra wake-ups.
      */
     private void tick() {
         awake.tick();

@@ -147,6 +147,18 @@ final class DatabaseAwayTest {
         }
     }
 
+    @Test
+    void holdsAWriteWhileTheDatabaseIsBrieflyReadOnly() throws Exception {
+        try (StorageNode node = node()) {
+            node.publish("a", "one");
+            server.readOnly(true);
+            var reply = node.submit(publication("a", "two"));
+            node.awaitRefusal("read-only");
+            server.readOnly(false);
+            assertThat(reply.join()).isInstanceOf(ConfigOutcome.Done.class);
+        }
+    }
+
     /** Its master would never hear of the write. */
     @Test
     void refusesWritesToAReadOnlyDatabaseAsItsAdministratorToo() throws Exception {

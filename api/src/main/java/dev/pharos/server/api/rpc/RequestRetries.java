@@ -137,7 +137,8 @@ final class RequestRetries {
         }
 
         void await(CompletionStage<Payload> response) {
-            // A stage fails if the client is redirected, which the client may ignore.
+            // A redirect fails the stage. It counts as unavailable, because the client may ignore
+            // the redirect.
             var _ =
                     response.handle(
                                     (answer, failure) ->

@@ -113,7 +113,7 @@ final class MemberMonitor implements MemberHealth {
     }
 
     /**
-     * Starts an extra barrier if the heartbeats have brought none lately. That happens after a
+     * Starts an extra barrier if no recent heartbeat has carried a barrier. That happens after a
      * start, a pause or an election, and under a leader of release 0.5.0.
      */
     private void confirmIfOverdue() {
@@ -160,18 +160,25 @@ final class MemberMonitor implements MemberHealth {
 
     /** Explains why the barriers of this member do not succeed in time. */
     Fault lagCause() {
-        Phrase cause;
+        return diskTrouble().orElseGet(() -> new Fault.Unavailable(describeLag(), OTHER_NODE));
+    }
+
+    private Phrase describeLag() {
         if (log.leaderTracker.reachableLeader().isEmpty()) {
-            cause = new Phrase("node {name} has no leader, so its data may be out of date");
-        } else if (freshness().wasConfirmed() && log.progress.isMajoritySilent()) {
-            cause =
-                    new Phrase(
-                            "node {name} has had no recent contact with a majority of the nodes,"
-                                    + " so its data may be out of date");
-        } else {
-            cause = new Phrase("node {name} is catching up with the cluster");
+            return new Phrase("node {name} has no leader, so its data may be out of date")
+                    .with("name", name);
         }
-        return diskTrouble()
-                .orElseGet(() -> new Fault.Unavailable(cause.with("name", name), OTHER_NODE));
+        if (!freshness().wasConfirmed()) {
+            return new Phrase("node {name} is catching up with the cluster").with("name", name);
+        }
+        Phrase lag =
+                log.progress.isMajoritySilent()
+                        ? new Phrase(
+                                "node {name} has not been in sync with a majority of the nodes"
+                                        + " for {seconds} s")
+                        : new Phrase(
+                                "node {name} is catching up with the cluster, and is {seconds} s"
+                                        + " behind");
+        return lag.with("name", name).with("seconds", freshness().lag().toSeconds());
     }
 }

@@ -210,6 +210,12 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         return timeout;
     }
 
+    private void onReachChange(boolean isReached) {
+        if (isReached) {
+            expectRecovery();
+        }
+    }
+
     private void onLeaderChange() {
         if (leaderTracker.leader().isPresent()) {
             expectRecovery();
@@ -260,7 +266,12 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             throws IOException {
         RaftLog log = new RaftLog(runtime, settings, dependencies);
         if (log.clusterParts.isPresent()) {
-            log.clusterParts.get().forwarder().serve(log::expectRecovery);
+            log.clusterParts.get().forwarder().serve();
+            dependencies
+                    .cluster()
+                    .orElseThrow()
+                    .network()
+                    .addListener((_, isReached) -> log.onReachChange(isReached));
         } else {
             log.begin(settings.member().founders());
             log.awaitReady();
@@ -332,8 +343,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Returns why this node is not current, if the condition holds or the node's own disk is the
-     * cause.
+     * Returns why this node is not current. Returns empty if {@code condition} is false and the
+     * disk is healthy.
      */
     private Optional<Fault> outdatedIf(boolean condition) {
         return monitor.filter(one -> condition || one.diskTrouble().isPresent())

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -224,12 +225,20 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
         }
     }
 
+    /** A peer that this node has never reached may be at any address that has never answered. */
     @Override
-    public int stoppedPeers() {
-        return (int)
-                status().stream()
-                        .filter(one -> one.problem().kind() == PeerProblem.Kind.REFUSED)
-                        .count();
+    public boolean isStopped(NodeId peer) {
+        List<PeerStatus> known = statusOf(Optional.of(peer));
+        List<PeerStatus> candidates = known.isEmpty() ? statusOf(Optional.empty()) : known;
+        return !candidates.isEmpty()
+                && candidates.stream()
+                        .allMatch(one -> one.problem().kind() == PeerProblem.Kind.REFUSED);
+    }
+
+    private List<PeerStatus> statusOf(Optional<NodeId> id) {
+        return status().stream()
+                .filter(one -> one.handshake().map(Handshake::id).equals(id))
+                .toList();
     }
 
     @Override

@@ -85,6 +85,7 @@ import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.ClientConnection;
 import dev.pharos.server.spi.client.ClientDirectory;
+import dev.pharos.server.spi.cluster.MemberHealth;
 import dev.pharos.server.spi.finding.Diagnosis;
 import dev.pharos.server.spi.log.CatchUpStatus;
 import java.util.ArrayList;
@@ -101,9 +102,12 @@ public final class HttpApis {
     private static final Set<Api> OF_CONSOLES =
             Set.of(Api.AUTH_V1, Api.AUTH_V3, Api.CONSOLE_V1, Api.CONSOLE_V2, Api.CONSOLE_V3);
 
-    /** Matches the paths whose data is never stored as configurations. */
-    private static final Pattern IN_RAFT_LOG =
-            Pattern.compile("/(ns|service|instance|events|auth|link|webhook|request)(/|$)");
+    /** Matches the paths of services and their instances. */
+    private static final Pattern OF_SERVICES =
+            Pattern.compile("/(ns|service|instance|events)(/|$)");
+
+    /** Matches the paths of the other data that is always in the Raft log. */
+    private static final Pattern OF_SUBJECTS = Pattern.compile("/(auth|link|webhook|request)(/|$)");
 
     private final NodeRuntime runtime;
     private final NodeServices services;
@@ -376,11 +380,22 @@ public final class HttpApis {
         if (!route.method().equals("GET")) {
             return route;
         }
-        CatchUpStatus store =
-                IN_RAFT_LOG.matcher(operation.path()).find()
-                        ? node.state.naming().catchUpStatus()
-                        : node.state.configs().catchUpStatus();
+        CatchUpStatus store = statusOf(operation.path());
         return route.servedBy(call -> store.guard(() -> route.handler().serve(call)));
+    }
+
+    private CatchUpStatus statusOf(String path) {
+        CatchUpStatus ofServices = node.state.naming().catchUpStatus();
+        if (OF_SUBJECTS.matcher(path).find()) {
+            Optional<MemberHealth> member = node.log.member().health();
+            return CatchUpStatus.of(
+                    ofServices::staleReason,
+                    () ->
+                            ofServices
+                                    .incompleteReason()
+                                    .or(() -> member.flatMap(MemberHealth::outdatedReason)));
+        }
+        return OF_SERVICES.matcher(path).find() ? ofServices : node.state.configs().catchUpStatus();
     }
 
     public static boolean exposesMetrics(Settings settings) {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,7 +27,7 @@ final class DatabaseFreshnessTest {
     private final ManualRuntime time = new ManualRuntime();
     private final DatabaseFreshness freshness = new DatabaseFreshness(time, () -> 5);
     private final Map<NodeId, Long> revisions = new HashMap<>(Map.of(B, 5L, C, 4L));
-    private int stopped;
+    private Set<NodeId> stopped = Set.of();
     private Duration delay = Duration.ZERO;
 
     @BeforeEach
@@ -44,20 +45,22 @@ final class DatabaseFreshnessTest {
         assertThat(isCurrentLater()).isTrue();
         revisions.put(C, 6L);
         assertThat(isCurrentLater()).isFalse();
+        stopped = Set.of(C);
+        assertThat(isCurrentLater()).as("after that node has stopped").isFalse();
     }
 
     @Test
     void needsTheAnswerOfEachNodeThatMayBeRunning() {
         revisions.remove(C);
         assertThat(isCurrentLater()).isFalse();
-        stopped = 1;
+        stopped = Set.of(C);
         assertThat(isCurrentLater()).isTrue();
     }
 
     @Test
     void isNotCurrentBehindAFirewallThatRefusesAllConnections() {
         revisions.clear();
-        stopped = 2;
+        stopped = Set.of(B, C);
         assertThat(isCurrentLater()).isFalse();
     }
 
@@ -86,8 +89,8 @@ final class DatabaseFreshnessTest {
         }
 
         @Override
-        public int stoppedPeers() {
-            return stopped;
+        public boolean isStopped(NodeId peer) {
+            return stopped.contains(peer);
         }
 
         @Override

@@ -103,11 +103,11 @@ public interface PeerNetwork {
     }
 
     /**
-     * Returns the number of peers whose port refuses connections, as it does after their process
-     * has stopped.
+     * Returns whether the peer's port refuses connections, as it does after its process has
+     * stopped.
      */
-    default int stoppedPeers() {
-        return 0;
+    default boolean isStopped(NodeId peer) {
+        return false;
     }
 
     /**

@@ -16,15 +16,12 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class Freshness {
     /**
-     * Longer than the replacement of a frozen leader, and shorter than the five seconds that
-     * docs/reliability.md guarantees.
+     * The maximum age of a barrier. It exceeds the time to replace a frozen leader, and stays below
+     * the five seconds that docs/reliability.md guarantees.
      */
     public static final Duration LAG_MAX = Duration.ofSeconds(4);
 
-    /**
-     * A healthy store confirms more often than this. After this time, the node starts an extra
-     * barrier.
-     */
+    /** If no barrier has succeeded for this long, the node starts an extra barrier. */
     private static final Duration OVERDUE = LAG_MAX.dividedBy(3);
 
     private final NodeRuntime runtime;

@@ -3,24 +3,27 @@ package dev.pharos.server.spi.log;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** Holds the callers that wait until this node has applied all committed changes. Thread-safe. */
 public final class PendingBarriers {
-    private final Map<CompletableFuture<Void>, WaitRule.Wait> waiting = new ConcurrentHashMap<>();
+    private record Waiter(CompletableFuture<Void> reply, WaitRule.Wait waiting) {}
+
+    private final Set<Waiter> waiting = ConcurrentHashMap.newKeySet();
 
     private volatile boolean hasNew;
 
     /** Adds a caller. The caller is removed when the returned future completes. */
     public CompletableFuture<Void> add(WaitRule.Wait wait) {
         CompletableFuture<Void> reply = new CompletableFuture<>();
-        waiting.put(reply, wait);
+        Waiter waiter = new Waiter(reply, wait);
+        waiting.add(waiter);
         hasNew = true;
-        var _ = reply.whenComplete((_, _) -> waiting.remove(reply));
+        var _ = reply.whenComplete((_, _) -> waiting.remove(waiter));
         return reply;
     }
 
@@ -39,16 +42,16 @@ public final class PendingBarriers {
      */
     public Runnable begin() {
         hasNew = false;
-        List<CompletableFuture<Void>> callers = List.copyOf(waiting.keySet());
-        return () -> callers.forEach(one -> one.complete(null));
+        List<Waiter> callers = List.copyOf(waiting);
+        return () -> callers.forEach(one -> one.reply.complete(null));
     }
 
     /** Fails the callers for which {@code refusal} returns a fault. */
     public void expire(Function<WaitRule.Wait, Optional<Fault>> refusal) {
         waiting.forEach(
-                (reply, wait) ->
-                        refusal.apply(wait)
+                one ->
+                        refusal.apply(one.waiting)
                                 .map(FaultException::new)
-                                .ifPresent(reply::completeExceptionally));
+                                .ifPresent(one.reply::completeExceptionally));
     }
 }

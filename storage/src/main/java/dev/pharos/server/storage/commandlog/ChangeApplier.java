@@ -128,7 +128,7 @@ public final class ChangeApplier {
      * connection.
      */
     void open(Session session, TableColumns columns) throws SQLException {
-        if (isCurrent()) {
+        if (isLoaded()) {
             tables = Optional.of(Tables.open(session, columns));
             follow(session);
         } else {
@@ -367,7 +367,7 @@ public final class ChangeApplier {
      * before a restart.
      */
     boolean hasFollowed() {
-        return isCurrent()
+        return isLoaded()
                 || copy.filter(one -> !one.views().isEmpty() || !one.namespaces().isEmpty())
                         .isPresent();
     }
@@ -382,11 +382,11 @@ public final class ChangeApplier {
      * its disk. Thread-safe.
      */
     boolean hasState() {
-        return servesCopy || isCurrent();
+        return servesCopy || isLoaded();
     }
 
     /** Returns whether the database has been loaded at least once. Thread-safe. */
-    boolean isCurrent() {
+    boolean isLoaded() {
         return loads > 0;
     }
 

@@ -12,8 +12,9 @@ import java.util.function.LongSupplier;
  * Tells whether this node has all configurations that any node has acknowledged. Each read of the
  * change log is a barrier.
  *
- * <p>While the database is down, a question to the other nodes serves as the barrier instead. So
- * applications can still learn that an optional configuration does not exist. Thread-safe.
+ * <p>While the database is down, the node compares its revision with the revisions of the other
+ * nodes instead. So applications can still learn that an optional configuration does not exist.
+ * Thread-safe.
  */
 final class DatabaseFreshness {
     private final NodeRuntime runtime;
@@ -21,6 +22,13 @@ final class DatabaseFreshness {
     private final Freshness ofDatabase;
     private final Freshness ofPeers;
     private final AtomicLong hintsReceived = new AtomicLong();
+
+    /**
+     * The highest revision that another node has reported in this outage. It still counts after
+     * that node has stopped.
+     */
+    private final AtomicLong newestOfPeers = new AtomicLong();
+
     private volatile long hintsFollowed;
     private volatile Optional<DatabasePeers> peers = Optional.empty();
 
@@ -74,6 +82,7 @@ final class DatabaseFreshness {
     void endRead(Read read, boolean isWritable, CompletionStage<?> applied) {
         hintsFollowed = read.hints;
         if (isWritable) {
+            newestOfPeers.set(0);
             var _ = applied.whenComplete((_, _) -> ofDatabase.confirm(read.startMillis));
         }
     }
@@ -88,10 +97,11 @@ final class DatabaseFreshness {
         if (others.isPresent() && !isHinted()) {
             var _ =
                     others.get()
-                            .knowNothingAfter(revision.getAsLong())
+                            .askRevisions(its -> newestOfPeers.accumulateAndGet(its, Math::max))
                             .thenAccept(
-                                    isLevel -> {
-                                        if (isLevel) {
+                                    haveAllAnswered -> {
+                                        if (haveAllAnswered
+                                                && newestOfPeers.get() <= revision.getAsLong()) {
                                             ofPeers.confirm(startMillis);
                                         }
                                     });

@@ -174,7 +174,7 @@ public final class DatabaseLog implements DatabaseStore {
         if (!dependencies.copy().exists() && !isEmpty) {
             // The import compares the data folder with the database, so the database must have been
             // loaded. Otherwise it would look empty.
-            if (!applier.isCurrent()) {
+            if (!applier.isLoaded()) {
                 Phrase unread = new Phrase("the database has not been read yet");
                 throw new PhrasedException(
                         new Phrase(
@@ -204,8 +204,8 @@ public final class DatabaseLog implements DatabaseStore {
     }
 
     private ClusterStore.Progress progress() {
-        boolean isLoaded = applier.isCurrent() && copy.hasStarted();
+        boolean isLoaded = applier.isLoaded() && copy.hasStarted();
         return new ClusterStore.Progress(
-                applier.position(), isLoaded, applier.isCurrent() && !worker.status().hasFailed());
+                applier.position(), isLoaded, applier.isLoaded() && !worker.status().hasFailed());
     }
 }

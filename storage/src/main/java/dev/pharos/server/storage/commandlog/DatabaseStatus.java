@@ -27,7 +27,10 @@ final class DatabaseStatus {
      */
     private static final Duration SILENCE = Deadline.CLIENT.time();
 
-    /** Shorter answers do not count towards {@link #SILENCE}, because a reload has many of them. */
+    /**
+     * Answers that arrive faster than this do not count towards {@link #SILENCE}, because a reload
+     * runs many quick queries.
+     */
     private static final Duration SLOW = SILENCE.dividedBy(3);
 
     /** After a successful write, the database is assumed to accept writes for this long. */

@@ -300,7 +300,10 @@ final class DatabaseWorker {
                 reasons.put(connector.place(), e);
             } catch (SQLException e) {
                 if (SqlErrors.isOfConnection(e) && isInconclusive(pausedBefore)) {
-                    connector.next();
+                    // Try the same address again, unless it has been silent.
+                    if (status.refusal().isPresent()) {
+                        connector.next();
+                    }
                     continue;
                 }
                 noteHalfMade(e);
@@ -395,7 +398,7 @@ final class DatabaseWorker {
         OwnTables.create(session, columns);
         ChangeLog.endHangingWriter(session);
         session.commit();
-        if ((connector.hasOthers() && applier.isCurrent()) || isBehind(session)) {
+        if ((connector.hasOthers() && applier.isLoaded()) || isBehind(session)) {
             // Makes sure that this server accepts writes before loading from it. A read-only
             // replica may lag behind, and its old data must not replace the configurations in
             // memory.
@@ -449,7 +452,7 @@ final class DatabaseWorker {
         storeCheck.repeatIfDue(session, applier.position());
         Runnable wakeBarriers = barriers.begin();
         List<Submission> group = nextGroup();
-        if (group.stream().allMatch(one -> SubmissionQueue.isLocal(one.command()))) {
+        if (group.isEmpty()) {
             applier.follow(session);
         }
         write(session, group);
@@ -491,21 +494,21 @@ final class DatabaseWorker {
 
     /** Returns why this node may lack configurations that other nodes have written. */
     Optional<Fault> incompleteReason() {
-        return applier.isCurrent() && freshness.isCurrent()
+        return applier.isLoaded() && freshness.isCurrent()
                 ? Optional.empty()
                 : Optional.of(status.refusal().orElse(DatabaseStatus.LAGGING));
     }
 
     /**
      * Writes a group of commands. An empty group only tests whether the database accepts writes,
-     * and the test is skipped after a recent write.
+     * and the test is skipped after a recent write on the same connection.
      */
     private void write(Session session, List<Submission> group) throws SQLException {
         try {
             if (!group.isEmpty()) {
                 writer.write(session, group);
                 freshness.announceWrite();
-            } else if (status.isStale()) {
+            } else if (!hasWritten || status.isStale()) {
                 ChangeLog.repeatWhileLocked(
                         session, () -> ChangeLog.probe(session), () -> readWhileLocked(session));
                 session.rollback();

@@ -173,9 +173,13 @@ final class GroupWriter {
      */
     void write(Session session, List<Submission> group) throws SQLException {
         take(group);
-        writeAll(
-                session,
-                group.stream().filter(one -> !SubmissionQueue.isLocal(one.command())).toList());
+        List<Submission> stored =
+                group.stream().filter(one -> !SubmissionQueue.isLocal(one.command())).toList();
+        if (stored.isEmpty()) {
+            // Every write also serves as a barrier.
+            applier.follow(session);
+        }
+        writeAll(session, stored);
         group.stream()
                 .filter(one -> SubmissionQueue.isLocal(one.command()))
                 .forEach(applier::applyLocally);

@@ -59,7 +59,7 @@ final class LocalCopyWriter implements AutoCloseable {
      * date afterwards.
      */
     synchronized boolean save() {
-        if (!hasStarted || !applier.isCurrent()) {
+        if (!hasStarted || !applier.isLoaded()) {
             return false;
         }
         try {

@@ -72,8 +72,9 @@ public final class ElectionTimeout implements SilenceLimits, PeerNetwork.Reachab
     }
 
     /**
-     * A leader waits longer than a follower. While most followers stall, no other leader can be
-     * elected anyway.
+     * Returns twice the election timeout, because no other leader can be elected while most
+     * followers stall. Returns two heartbeat intervals if the connections to a majority have
+     * broken.
      */
     @Override
     public Duration ofMajority() {

@@ -50,8 +50,8 @@ public final class LogProgress {
     }
 
     /**
-     * Returns when a majority last confirmed a barrier. This node may not have applied the entries
-     * of that barrier yet.
+     * Returns the freshness of the barriers that a majority has confirmed, whether or not this node
+     * has applied their entries.
      */
     public Freshness majority() {
         return majority;

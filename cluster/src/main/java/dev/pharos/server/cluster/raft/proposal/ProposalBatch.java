@@ -85,6 +85,11 @@ public final class ProposalBatch {
         return stage.get() instanceof Stage.Ended;
     }
 
+    /** Returns whether the entry was sent, and the leader's answer was lost. */
+    boolean isUnanswered() {
+        return stage.get() instanceof Stage.Sent sent && sent.unanswered;
+    }
+
     /**
      * Returns the leader's reason for rejecting the entry, while the entry waits for its next
      * attempt.
@@ -161,8 +166,8 @@ public final class ProposalBatch {
      * Fails the callers whose wait is over. They get {@code cause} if the entry is certainly not in
      * the log, and {@code OutcomeUnknown} otherwise.
      *
-     * <p>A batch without callers ends, unless the leader is still working on its entry. So entries
-     * do not pile up in a log that hangs.
+     * <p>The batch ends when all callers have an answer. If the leader is still working on the
+     * entry, the batch keeps its slot, so that a hanging log gets no more entries.
      */
     void expire(Predicate<WaitRule.Wait> isOver, Supplier<Fault> cause) {
         Stage now = stage.get();

@@ -51,18 +51,9 @@ public final class ProposalForwarder implements PeerNetwork.MessageHandler {
         this.log = log;
     }
 
-    /**
-     * Starts to accept entries from other nodes. {@code onReach} runs whenever a node becomes
-     * reachable.
-     */
-    public void serve(Runnable onReach) {
+    /** Starts to accept entries from other nodes. */
+    public void serve() {
         network.handle(PeerNetwork.Topic.FORWARD, this);
-        network.addListener(
-                (_, isReached) -> {
-                    if (isReached) {
-                        onReach.run();
-                    }
-                });
     }
 
     public void send(

@@ -68,7 +68,7 @@ public final class ProposalQueue {
 
     private final Map<Long, ProposalBatch> awaited = new ConcurrentHashMap<>();
     private volatile long appliedTerm;
-    private volatile boolean skipped;
+    private final AtomicBoolean skipped = new AtomicBoolean();
     private volatile CompletableFuture<Void> drained = new CompletableFuture<>();
 
     /**
@@ -196,7 +196,7 @@ public final class ProposalQueue {
      * flight is then unknown, because the snapshot may or may not include them.
      */
     public void snapshotInstalled() {
-        skipped = true;
+        skipped.set(true);
         run();
     }
 
@@ -259,10 +259,11 @@ public final class ProposalQueue {
         boolean isBlocked =
                 hasOutage
                         || progress.isBlocked()
-                        || inFlight.stream().anyMatch(one -> one.rejection().isPresent());
+                        || inFlight.stream()
+                                .anyMatch(one -> one.isUnanswered() || one.rejection().isPresent());
         Predicate<WaitRule.Wait> isOver = wait -> rule.isOver(wait, isBlocked);
-        // The queued commands come first, because the cause may be the rejection of a batch that is
-        // about to end.
+        // Expire the queued commands first. Their error may quote the rejection of a batch, which
+        // is lost when that batch ends.
         for (Proposal<?> one : waiting) {
             if (!one.isAnswered() && isOver.test(one.waiting())) {
                 one.refuse(cause());
@@ -287,8 +288,7 @@ public final class ProposalQueue {
     private void resolveKnownOutcomes() {
         // Read the term first. A snapshot that arrived before that term is then noticed below.
         long term = appliedTerm;
-        boolean isUnknown = skipped || availability.isEnded();
-        skipped = false;
+        boolean isUnknown = skipped.getAndSet(false) || availability.isEnded();
         if (isUnknown) {
             inFlight.stream()
                     .filter(batch -> !batch.waits())
@@ -326,9 +326,7 @@ public final class ProposalQueue {
             resolveEarlierTerms(leader.term());
             inFlight.stream().filter(ProposalBatch::waits).forEach(batch -> send(batch, leader));
         }
-        while (inFlight.size() < IN_FLIGHT_MAX
-                && isEntryDue()
-                && inFlight.stream().noneMatch(batch -> batch.waits() || batch.hangs())) {
+        while (hasFreeSlot() && isEntryDue()) {
             List<Proposal<?>> proposals = nextProposals();
             if (proposals.isEmpty()) {
                 return;
@@ -361,6 +359,21 @@ public final class ProposalQueue {
                                         resolvingTerm.compareAndSet(term, 0);
                                     });
         }
+    }
+
+    /**
+     * Returns whether another entry may be sent. An entry whose answer was lost takes no slot,
+     * because the leader may never have received it.
+     */
+    private boolean hasFreeSlot() {
+        int taken = 0;
+        for (ProposalBatch batch : inFlight) {
+            if (batch.waits() || batch.hangs()) {
+                return false;
+            }
+            taken += batch.isUnanswered() ? 0 : 1;
+        }
+        return taken < IN_FLIGHT_MAX;
     }
 
     private boolean isEntryDue() {

@@ -251,13 +251,23 @@ final class ProposalQueueTest {
 
     @Test
     void waitsForABusyLogUntilTheWriteTimeout() {
-        var reply = add();
+        assertThat(faultAfter(TIMEOUT, add())).isInstanceOf(Fault.OutcomeUnknown.class);
+        assertThat(faultAfter(DEADLINE, add()))
+                .as("behind an entry that hangs")
+                .isEqualTo(ProposalQueue.UNANSWERED);
+    }
+
+    @Test
+    void sendsNewCommandsPastEntriesWhoseAnswersWereLost() {
+        var lost = add();
         answer(ProposalResult.Kind.UNKNOWN, "");
-        assertThat(faultAfter(TIMEOUT, reply)).isInstanceOf(Fault.OutcomeUnknown.class);
+        var _ = add();
+        answer(ProposalResult.Kind.UNKNOWN, "");
 
         var next = add();
-        apply(1);
+        apply(2);
         assertThat(next).isCompletedWithValue(new ConfigOutcome.Done(1));
+        assertThat(faultAfter(DEADLINE, lost)).isInstanceOf(Fault.OutcomeUnknown.class);
     }
 
     @Test
