@@ -7,8 +7,10 @@ import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import dev.pharos.server.spi.log.Freshness;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -18,8 +20,8 @@ import java.util.function.ToIntFunction;
  * The other nodes that use the same database.
  *
  * <p>After a write, a node sends them a hint, so that they need not wait for their next poll. A
- * hint is an empty message that may get lost. While a node cannot read the database, it asks them
- * whether they know newer changes.
+ * hint names the new revision, and may get lost. While a node cannot read the database, it asks
+ * them whether they know newer changes.
  *
  * @param others supplies the ids of the other nodes
  * @param levelOf returns the feature level of a node, or 0 if the level is unknown
@@ -32,26 +34,27 @@ public record DatabasePeers(
      * Starts to receive hints, and to tell other nodes the last revision that this node has
      * applied.
      */
-    public void serve(Runnable onHint, LongSupplier revision) {
+    public void serve(Consumer<OptionalLong> onHint, LongSupplier revision) {
         network.handle(
                 Topic.DATABASE_CHANGE,
-                (_, _) -> {
-                    onHint.run();
+                (_, hint) -> {
+                    // Release 0.5.0 sends empty hints, and ignores the content of the hints that it
+                    // receives.
+                    onHint.accept(
+                            hint.length < Long.BYTES
+                                    ? OptionalLong.empty()
+                                    : OptionalLong.of(decode(hint)));
                     return CompletableFuture.completedStage(NOTHING);
                 });
         network.handle(
                 Topic.DATABASE_REVISION,
-                (_, _) ->
-                        CompletableFuture.completedStage(
-                                ByteBuffer.allocate(Long.BYTES)
-                                        .putLong(revision.getAsLong())
-                                        .array()));
+                (_, _) -> CompletableFuture.completedStage(encode(revision.getAsLong())));
     }
 
-    public void sendHint() {
+    public void sendHint(long revision) {
         others.get().stream()
                 .filter(network::reaches)
-                .forEach(node -> network.send(node, Topic.DATABASE_CHANGE, NOTHING));
+                .forEach(node -> network.send(node, Topic.DATABASE_CHANGE, encode(revision)));
     }
 
     /**
@@ -82,7 +85,15 @@ public record DatabasePeers(
             return CompletableFuture.completedStage(true);
         }
         return network.request(node, Topic.DATABASE_REVISION, NOTHING, Freshness.LAG_MAX)
-                .thenAccept(answer -> revisions.accept(ByteBuffer.wrap(answer).getLong()))
+                .thenAccept(answer -> revisions.accept(decode(answer)))
                 .handle((_, failure) -> failure == null);
+    }
+
+    private static byte[] encode(long revision) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(revision).array();
+    }
+
+    private static long decode(byte[] message) {
+        return ByteBuffer.wrap(message).getLong();
     }
 }

@@ -202,7 +202,8 @@ final class SickNodeFaultIT {
             await().until(() -> curl(other).tryPublish("g", "failing", "1").statusCode() == 200);
             awaitTrouble(other, sick, "the log cannot be written");
             curl(other).publishUntilAccepted("g", "after-failure", "1");
-            assertThat(curl(sick).tryRead("g", "after-failure").statusCode()).isEqualTo(503);
+            // The node stays current for four seconds after its last barrier.
+            await().until(() -> curl(sick).tryRead("g", "after-failure").statusCode() == 503);
             await().until(() -> curl(sick).send("GET", READINESS).statusCode() == 503);
         }
         sick.kill();

@@ -28,6 +28,7 @@ final class DatabaseFreshnessTest {
     private final DatabaseFreshness freshness = new DatabaseFreshness(time, () -> 5);
     private final Map<NodeId, Long> revisions = new HashMap<>(Map.of(B, 5L, C, 4L));
     private Set<NodeId> stopped = Set.of();
+    private final Map<PeerNetwork.Topic, PeerNetwork.MessageHandler> handlers = new HashMap<>();
     private Duration delay = Duration.ZERO;
 
     @BeforeEach
@@ -38,6 +39,16 @@ final class DatabaseFreshnessTest {
                 () -> {});
         freshness.endRead(freshness.beginRead(), true, CompletableFuture.completedStage(null));
         assertThat(freshness.isCurrent()).isTrue();
+    }
+
+    @Test
+    void ignoresALateHintAboutAChangeThatItHas() {
+        PeerNetwork.MessageHandler hints = handlers.get(PeerNetwork.Topic.DATABASE_CHANGE);
+        var _ = hints.answer(B, ByteBuffer.allocate(Long.BYTES).putLong(5).array());
+        assertThat(isCurrentLater()).isTrue();
+
+        var _ = hints.answer(B, new byte[0]);
+        assertThat(isCurrentLater()).as("after a hint of release 0.5.0").isFalse();
     }
 
     @Test
@@ -103,7 +114,9 @@ final class DatabaseFreshnessTest {
         }
 
         @Override
-        public void handle(Topic topic, MessageHandler handler) {}
+        public void handle(Topic topic, MessageHandler handler) {
+            handlers.put(topic, handler);
+        }
 
         @Override
         public void send(NodeId peer, Topic topic, byte[] message) {}

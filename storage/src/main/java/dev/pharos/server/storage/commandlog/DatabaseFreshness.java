@@ -24,10 +24,10 @@ final class DatabaseFreshness {
     private final AtomicLong hintsReceived = new AtomicLong();
 
     /**
-     * The highest revision that another node has reported in this outage. It still counts after
+     * The highest revision that another node has named since the last read. It still counts after
      * that node has stopped.
      */
-    private final AtomicLong newestOfPeers = new AtomicLong();
+    private long newestOfPeers;
 
     private volatile long hintsFollowed;
     private volatile Optional<DatabasePeers> peers = Optional.empty();
@@ -51,8 +51,9 @@ final class DatabaseFreshness {
 
     void join(DatabasePeers others, Runnable onHint) {
         others.serve(
-                () -> {
+                hinted -> {
                     hintsReceived.incrementAndGet();
+                    notePeerRevision(hinted.orElse(Long.MAX_VALUE));
                     onHint.run();
                 },
                 revision);
@@ -60,7 +61,7 @@ final class DatabaseFreshness {
     }
 
     void announceWrite() {
-        peers.ifPresent(DatabasePeers::sendHint);
+        peers.ifPresent(others -> others.sendHint(revision.getAsLong()));
     }
 
     /** Returns whether another node has announced a change that this node has not read yet. */
@@ -81,8 +82,8 @@ final class DatabaseFreshness {
      */
     void endRead(Read read, boolean isWritable, CompletionStage<?> applied) {
         hintsFollowed = read.hints;
+        forgetPeerRevision();
         if (isWritable) {
-            newestOfPeers.set(0);
             var _ = applied.whenComplete((_, _) -> ofDatabase.confirm(read.startMillis));
         }
     }
@@ -94,18 +95,36 @@ final class DatabaseFreshness {
     void askPeers() {
         long startMillis = runtime.steadyMillis();
         Optional<DatabasePeers> others = peers;
-        if (others.isPresent() && !isHinted()) {
+        if (others.isPresent()) {
             var _ =
                     others.get()
-                            .askRevisions(its -> newestOfPeers.accumulateAndGet(its, Math::max))
+                            .askRevisions(this::notePeerRevision)
                             .thenAccept(
                                     haveAllAnswered -> {
-                                        if (haveAllAnswered
-                                                && newestOfPeers.get() <= revision.getAsLong()) {
+                                        if (haveAllAnswered && !isBehindPeers()) {
                                             ofPeers.confirm(startMillis);
                                         }
                                     });
         }
+    }
+
+    private synchronized void notePeerRevision(long named) {
+        newestOfPeers = Math.max(newestOfPeers, named);
+    }
+
+    /**
+     * Forgets the revisions of other nodes after a read, because the database may have gone back in
+     * time. A hint that arrived during the read still counts.
+     */
+    private synchronized void forgetPeerRevision() {
+        if (!isHinted()) {
+            newestOfPeers = 0;
+        }
+    }
+
+    /** Returns whether another node has named a change that this node lacks. */
+    synchronized boolean isBehindPeers() {
+        return newestOfPeers > revision.getAsLong();
     }
 
     /**

@@ -51,8 +51,8 @@ final class DatabaseStatus {
             new Phrase(
                     "service discovery still works; try again when this node can use the database");
 
-    static final Fault LAGGING =
-            unavailable(new Phrase("this node has not checked the database for changes recently"));
+    private static final Phrase OTHER_NODE =
+            new Phrase("try again in a moment, or use another node");
 
     private static final Fault LOCKED =
             new Fault.Unavailable(
@@ -91,7 +91,6 @@ final class DatabaseStatus {
     private Duration slowAnswers = Duration.ZERO;
 
     private volatile boolean isLocked;
-    private volatile boolean awaitsOperator;
 
     DatabaseStatus(NodeRuntime runtime, WaitRule rule) {
         this.rule = rule;
@@ -168,7 +167,6 @@ final class DatabaseStatus {
             return;
         }
         workedNanos = runtime.nanos();
-        awaitsOperator = false;
         rule.setOutage(false);
         finding = Optional.empty();
         if (refusal.getAndSet(Optional.empty()).isPresent()) {
@@ -193,17 +191,15 @@ final class DatabaseStatus {
      */
     Fault fails(FindingKind kind, Phrase reason) {
         finding = Optional.of(kind.at(PLACE).with("reason", ofDatabase(reason)));
-        awaitsOperator = false;
         return refuse(reason, REMEDY);
     }
 
     /**
-     * Refuses writes until an operator acts. These writes do not wait. Unlike {@link #fails}, this
-     * method does not report the problem to the operator, so the caller must do that.
+     * Refuses writes until an operator acts. Unlike {@link #fails}, this method does not report the
+     * problem to the operator, so the caller must do that.
      */
     void holds(Phrase reason, Phrase remedy) {
         finding = Optional.empty();
-        awaitsOperator = true;
         refuse(reason, remedy);
     }
 
@@ -237,9 +233,6 @@ final class DatabaseStatus {
      */
     Optional<Fault> refusal(WaitRule.Wait wait) {
         Optional<Fault> obstacle = obstacle();
-        if (awaitsOperator) {
-            return obstacle;
-        }
         return rule.isOver(wait, obstacle.isPresent())
                 ? obstacle.or(() -> Optional.of(overloaded(wait)))
                 : Optional.empty();
@@ -249,6 +242,19 @@ final class DatabaseStatus {
     Fault unknownOutcome(WaitRule.Wait wait) {
         return new Fault.OutcomeUnknown(
                 rule.elapsed(wait), obstacle().map(Fault::phrase).orElse(Phrase.EMPTY));
+    }
+
+    /** Returns the error for a read that needs a current node. */
+    Fault outdated(boolean isBehindPeers) {
+        if (refusal().orElse(null) instanceof Fault.Unavailable outage) {
+            Phrase behind = new Phrase("this node lacks a change of another node, and {outage}");
+            return isBehindPeers
+                    ? new Fault.Unavailable(behind.with("outage", outage.cause()), outage.remedy())
+                    : outage;
+        }
+        return new Fault.Unavailable(
+                new Phrase("this node has not checked the database for changes recently"),
+                OTHER_NODE);
     }
 
     private Optional<Fault> obstacle() {

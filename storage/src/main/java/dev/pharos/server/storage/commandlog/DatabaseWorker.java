@@ -26,6 +26,7 @@ import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.ReloadRefusedException;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.dialect.SessionOption;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import dev.pharos.server.storage.dialect.UnsupportedDatabaseException;
 import dev.pharos.server.storage.recovery.ReloadGuard;
@@ -277,12 +278,7 @@ final class DatabaseWorker {
                 reasons.clear();
                 failures = 0;
 
-                while (!closing.isDone()
-                        && !isDemoted
-                        && !newConnections.hasSwitched()
-                        && !awaitsGrant()) {
-                    cycle(session);
-                }
+                serve(session);
                 if (!closing.isDone()) {
                     // Reconnect to find the new master, or to get new privileges.
                     continue;
@@ -439,6 +435,21 @@ final class DatabaseWorker {
                 && isOlderThan(GRANT_CHECK);
     }
 
+    /** Runs cycles until the node stops or must reconnect. */
+    private void serve(Session session) throws SQLException {
+        boolean isIdlingLimited = false;
+        while (!closing.isDone() && !isDemoted && !newConnections.hasSwitched() && !awaitsGrant()) {
+            cycle(session);
+            // Limit the idle time only after the first cycle. That cycle repeats any interrupted
+            // write, which may have been too slow for the limit.
+            if (!isIdlingLimited && !status.hasFailed()) {
+                session.set(SessionOption.BRIEF_IDLING);
+                status.rests();
+                isIdlingLimited = true;
+            }
+        }
+    }
+
     private void cycle(Session session) throws SQLException {
         // Discards the wake-up signals for work that is already done. They would only cause
         // needless queries.
@@ -496,7 +507,7 @@ final class DatabaseWorker {
     Optional<Fault> incompleteReason() {
         return applier.isLoaded() && freshness.isCurrent()
                 ? Optional.empty()
-                : Optional.of(status.refusal().orElse(DatabaseStatus.LAGGING));
+                : Optional.of(status.outdated(applier.isLoaded() && freshness.isBehindPeers()));
     }
 
     /**

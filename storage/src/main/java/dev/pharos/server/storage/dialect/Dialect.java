@@ -81,6 +81,7 @@ public enum Dialect {
                     "SET SESSION sql_mode = 'STRICT_TRANS_TABLES,NO_ENGINE_SUBSTITUTION',"
                             + " innodb_lock_wait_timeout = 2, lock_wait_timeout = 2, wait_timeout ="
                             + " 5";
+            case BRIEF_IDLING -> "SET SESSION wait_timeout = 2";
             case ALLOW_IDLING -> "SET SESSION wait_timeout = 60";
             case WAIT_FOR_TABLES -> "SET SESSION lock_wait_timeout = 600";
             case READ_COMMITTED -> "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED";
@@ -95,6 +96,7 @@ public enum Dialect {
                     List.of(
                             "SET LOCAL lock_timeout = '2s'",
                             "SET LOCAL idle_in_transaction_session_timeout = '5s'");
+            case BRIEF_IDLING -> List.of("SET LOCAL idle_in_transaction_session_timeout = '2s'");
             case ALLOW_IDLING -> List.of("SET LOCAL idle_in_transaction_session_timeout = '60s'");
             case WAIT_FOR_TABLES -> List.of("SET LOCAL lock_timeout = '600s'");
             case READ_COMMITTED -> List.of("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");

@@ -11,6 +11,11 @@ public enum SessionOption {
      * locks for long. MySQL also gets its strict mode, in the same statement.
      */
     SHORT_TIMEOUTS,
+    /**
+     * The session may be idle for 2 s. So a frozen node loses its lock before the writes of other
+     * nodes reach their deadline.
+     */
+    BRIEF_IDLING,
     /** The session may be idle for a minute. */
     ALLOW_IDLING,
     /** The session waits ten minutes for a locked table. */
