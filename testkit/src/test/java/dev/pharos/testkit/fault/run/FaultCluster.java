@@ -189,11 +189,18 @@ final class FaultCluster implements AutoCloseable {
         return proxies.getLast();
     }
 
-    /** Accepts the connections of all nodes at the loopback address of a living instance. */
-    void listen(String ip, int port) {
+    /**
+     * Accepts the connections of all nodes at the loopback address of a living instance. Returns a
+     * task that closes the port.
+     */
+    Runnable listen(String ip, int port) {
+        List<ProviderPort> ports = new ArrayList<>();
         for (int place = 0; place < network.size(); place++) {
-            closing.push(new ProviderPort(LoopbackRelay.listen(network, place, ip, port))::close);
+            ports.add(new ProviderPort(LoopbackRelay.listen(network, place, ip, port)));
         }
+        Runnable close = () -> ports.forEach(ProviderPort::close);
+        closing.push(close::run);
+        return close;
     }
 
     SmallDisk disk(int place) {

@@ -21,6 +21,7 @@ final class Subscription implements AutoCloseable {
     private final ClientProcess provider;
     private final ClientProcess subscriber;
     private int port = 1;
+    private Runnable closeMovingPort = () -> {};
     private List<SeenInstance> lastSeen = List.of();
 
     Subscription(FaultCluster cluster) {
@@ -28,8 +29,9 @@ final class Subscription implements AutoCloseable {
         cluster.listen(IP, port);
         this.provider = open(cluster, "provider");
         this.subscriber = open(cluster, "subscriber");
+        register(STAYING);
+        move();
         for (String service : List.of(STAYING, MOVING)) {
-            register(service);
             subscriber.call("subscribe", "service", service);
             subscriber.expectInstances(service, seen -> seen.size() == 1);
         }
@@ -47,11 +49,15 @@ final class Subscription implements AutoCloseable {
         provider.call("register", "service", service, "ip", IP, "port", String.valueOf(port));
     }
 
-    /** Replaces the moving instance by one at another port. */
+    /**
+     * Replaces the moving instance by an instance at another port. Closes the old port, so that the
+     * old instance does not look alive.
+     */
     void move() {
-        port++;
-        cluster.listen(IP, port);
+        Runnable closeOldPort = closeMovingPort;
+        closeMovingPort = cluster.listen(IP, ++port);
         register(MOVING);
+        closeOldPort.run();
     }
 
     /**
