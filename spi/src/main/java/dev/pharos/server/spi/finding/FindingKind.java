@@ -1,6 +1,7 @@
 package dev.pharos.server.spi.finding;
 
 import static dev.pharos.server.spi.finding.Impact.BROKEN;
+import static dev.pharos.server.spi.finding.Impact.DEGRADED;
 import static dev.pharos.server.spi.finding.Impact.INSECURE;
 import static dev.pharos.server.spi.finding.Impact.LOSS;
 import static dev.pharos.server.spi.finding.Impact.NO_WRITES;
@@ -1032,7 +1033,7 @@ public enum FindingKind {
                     + " namespace: {clients}",
             "set the namespace of these clients to the id {id}, and restart them"),
     INSTANCES_UNCONFIRMED(
-            WARNING,
+            DEGRADED,
             CLUSTER,
             "{event}, so unconfirmed instances ({count} in total) stay listed; the first of"
                     + " them expires at {time}.\n"

@@ -10,6 +10,8 @@ public enum Impact {
     UNREACHABLE,
     /** A feature does not work, or will fail at the next restart or reconnect. */
     BROKEN,
+    /** Everything works, but clients may get outdated answers now. */
+    DEGRADED,
     /** Data was lost earlier, and everything works again. */
     LOSS,
     /** Everything works, but there is a risk. */
