@@ -1,5 +1,6 @@
 package dev.pharos.testkit.database;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -95,8 +96,15 @@ public final class DatabaseProxy implements AutoCloseable {
     @SuppressWarnings("checkstyle:sleep") // the delay is its purpose
     private void passAnswers(Socket server, Socket client, AtomicBoolean isMuted) {
         byte[] buffer = new byte[BUFFER_BYTES];
+        // A muted connection also hides that the database has closed it.
+        Closeable unlessMuted =
+                () -> {
+                    if (!isMuted.get()) {
+                        client.close();
+                    }
+                };
         try (server;
-                client) {
+                unlessMuted) {
             InputStream in = server.getInputStream();
             for (int size = in.read(buffer); size >= 0; size = in.read(buffer)) {
                 LockSupport.parkNanos(delay.toNanos() + size * nanosPerByte);
