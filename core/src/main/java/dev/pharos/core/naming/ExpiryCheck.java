@@ -248,9 +248,7 @@ public final class ExpiryCheck {
                         one.loss().cause(),
                         rule.dueMillis(
                                 one.loss(), deadlineMillis(one), ephemeral.restartGraceEndMillis()),
-                        contact.isOneOff
-                                ? Partition.NONE
-                                : partitions.explaining(one.loss(), nowMillis),
+                        partitions.explaining(one.loss(), nowMillis),
                         census.extent(one.client(), affected, counts::fleet, nowMillis),
                         service.confirmed(),
                         service.callable());

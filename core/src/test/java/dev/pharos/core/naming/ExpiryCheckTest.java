@@ -157,7 +157,6 @@ final class ExpiryCheckTest {
 
     @Test
     void neitherKeepsNorProbesInstancesThatNeverSentAHeartbeat() {
-        state.expiry().partitions().record(Partition.CUT_OFF, now);
         List.of("a", "b", "c").forEach(ip -> register(ORDERS, address(ip), ip));
         assertThat(callableAfter(15_100)).isEmpty();
         assertThat(probed).isEmpty();
@@ -200,6 +199,14 @@ final class ExpiryCheckTest {
         assertThat(callableAfter(MAX)).isEqualTo("a");
         beat("a");
         assertThat(callableAfter(15_100)).isEmpty();
+    }
+
+    @Test
+    void keepsAProviderWhoseFirstHeartbeatIsLostInAPartition() {
+        register(ORDERS, address("a"), "a");
+        state.expiry().partitions().record(Partition.PARTIAL, now);
+        assertThat(callableAfter(MAX)).isEqualTo("a");
+        assertThat(probed).isEmpty();
     }
 
     @Test
