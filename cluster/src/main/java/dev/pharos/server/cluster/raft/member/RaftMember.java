@@ -10,8 +10,6 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.RaftOptions;
-import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
-import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
@@ -21,8 +19,8 @@ import dev.pharos.server.cluster.membership.MembershipChange;
 import dev.pharos.server.cluster.membership.MembershipChange.Add;
 import dev.pharos.server.cluster.membership.MembershipChange.Remove;
 import dev.pharos.server.cluster.membership.MembershipChange.Replace;
+import dev.pharos.server.cluster.raft.rpc.ImmediateElection;
 import dev.pharos.server.cluster.raft.rpc.LibraryNode;
-import dev.pharos.server.cluster.raft.rpc.RaftReplyContext;
 import dev.pharos.server.cluster.raft.rpc.RaftRpcClient;
 import dev.pharos.server.cluster.raft.rpc.RaftTransport;
 import dev.pharos.server.cluster.raft.rpc.SilenceLimits;
@@ -256,18 +254,7 @@ public final class RaftMember implements AutoCloseable {
 
     /** Starts an election immediately, unless this member is the leader. Blocks. */
     public void startElection() {
-        String self = node.getNodeId().getPeerId().toString();
-        TimeoutNowRequest request =
-                TimeoutNowRequest.newBuilder()
-                        .setGroupId(GROUP)
-                        .setServerId(self)
-                        .setPeerId(self)
-                        .setTerm(term())
-                        .build();
-        var reply =
-                new RaftReplyContext(
-                        new NodeId(self), new CompletableFuture<>(), raftStorageFactory.votes());
-        var _ = node.handleTimeoutNowRequest(request, new RpcRequestClosure(reply));
+        ImmediateElection.start(node, raftStorageFactory.votes(), term());
     }
 
     /**

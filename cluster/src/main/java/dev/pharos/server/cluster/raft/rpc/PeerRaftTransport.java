@@ -68,7 +68,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
     private volatile long sentMillis;
     private final AtomicLong leaderCommitted = new AtomicLong();
 
-    private record Served(RaftServerService member, VoteStorage votes) {
+    private record Served(RaftServerService member, VoteStorage votes, RunoffElection runoff) {
         /**
          * Answers a pre-vote. A node that is just joining knows no members yet, so JRaft would
          * reject every candidate, and the group might never elect a leader. Such a node therefore
@@ -144,7 +144,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
 
     @Override
     public void serve(RaftServerService member, VoteStorage votes) {
-        served = new Served(member, votes);
+        served = new Served(member, votes, new RunoffElection(runtime, (NodeImpl) member, votes));
     }
 
     @Override
@@ -162,8 +162,11 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
 
     @Override
     public CompletionStage<Message> send(String peer, Message request, Duration timeout) {
-        if (request instanceof RequestVoteRequest vote && vote.getPreVote()) {
-            return askPreVote(peer, vote, timeout);
+        if (request instanceof RequestVoteRequest vote) {
+            if (vote.getPreVote()) {
+                return askPreVote(peer, vote, timeout);
+            }
+            Optional.ofNullable(served).ifPresent(now -> now.runoff.sent(vote));
         }
         if (!(request instanceof AppendEntriesRequest append)) {
             return ask(peer, request, timeout);
@@ -338,7 +341,10 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
                         : answer;
             }
             case RequestVoteRequest vote when vote.getPreVote() -> answerPreVote(served, vote);
-            case RequestVoteRequest vote -> node.handleRequestVoteRequest(vote);
+            case RequestVoteRequest vote -> {
+                served.runoff.received(vote);
+                yield node.handleRequestVoteRequest(vote);
+            }
             case TimeoutNowRequest now ->
                     node.handleTimeoutNowRequest(
                             now, closure(reply, TimeoutNowResponse.getDefaultInstance()));

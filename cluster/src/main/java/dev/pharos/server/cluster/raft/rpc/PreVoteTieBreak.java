@@ -20,7 +20,9 @@ final class PreVoteTieBreak {
     static final long WINDOW_MILLIS = 80;
 
     private static final long NEVER = Long.MIN_VALUE;
-    private static final Comparator<RequestVoteRequest> RANK =
+
+    /** Orders candidates by their logs, and then by their ids. The best candidate is last. */
+    static final Comparator<RequestVoteRequest> RANK =
             Comparator.comparingLong(RequestVoteRequest::getLastLogTerm)
                     .thenComparingLong(RequestVoteRequest::getLastLogIndex)
                     .thenComparing(RequestVoteRequest::getServerId);

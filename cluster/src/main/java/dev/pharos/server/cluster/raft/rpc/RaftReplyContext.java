@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
  * on disk, as Raft requires. If they cannot be written, the answer is not sent. JRaft by itself
  * would answer even after it has failed to write a new term.
  */
-public record RaftReplyContext(NodeId from, CompletableFuture<byte[]> answer, VoteStorage votes)
+record RaftReplyContext(NodeId from, CompletableFuture<byte[]> answer, VoteStorage votes)
         implements RpcContext {
     @Override
     public void sendResponse(Object response) {

@@ -33,6 +33,7 @@ import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.Histogram;
 import dev.pharos.server.metrics.WriteTimer;
 import dev.pharos.server.runtime.SystemRuntime;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -157,6 +158,36 @@ final class VoteRuleTest {
         assertThat(found.getVotedFor()).isEqualTo(RaftMember.peer("vote-b"));
     }
 
+    @Test
+    void repeatsASplitElectionLongBeforeTheTimeout() throws Exception {
+        var rival = new NodeId("vote-0");
+        List<byte[]> asked = new CopyOnWriteArrayList<>();
+        try (SystemRuntime runtime = new SystemRuntime((_, _) -> {});
+                InProcessNetworks hub = new InProcessNetworks()) {
+            hub.network(new NodeId("vote-b"))
+                    .handle(
+                            PeerNetwork.Topic.RAFT,
+                            (_, request) -> {
+                                asked.add(request);
+                                return new CompletableFuture<>();
+                            });
+            var transport = new PeerRaftTransport(runtime, hub.network(new NodeId("vote-a")));
+            try (RaftMember member =
+                    start(folder, files(folder), transport, () -> {}, Duration.ofHours(1))) {
+                member.startElection();
+                await().until(asked::size, size -> size == 1);
+                long split = member.term();
+                var other = voteRequest(split).toBuilder().setServerId("vote-0:0").build();
+                ReplyAssertions.answer(transport.answer(rival, RaftMessageCodec.encode(other)));
+
+                await().until(asked::size, size -> size == 2);
+                var again = (RequestVoteRequest) RaftMessageCodec.decode(asked.getLast());
+                assertThat(again.getPreVote()).isFalse();
+                assertThat(again.getTerm()).isGreaterThan(split);
+            }
+        }
+    }
+
     /**
      * Transport that grants pre-votes, and copies the votes on the disk at the moment at which a
      * request for votes leaves.
@@ -220,6 +251,12 @@ final class VoteRuleTest {
 
     private static RaftMember start(
             Path folder, Disk votes, RaftTransport transport, Runnable replay) throws IOException {
+        return start(folder, votes, transport, replay, Duration.ofMillis(100));
+    }
+
+    private static RaftMember start(
+            Path folder, Disk votes, RaftTransport transport, Runnable replay, Duration timeout)
+            throws IOException {
         StateMachineAdapter machine =
                 new StateMachineAdapter() {
                     @Override
@@ -229,11 +266,7 @@ final class VoteRuleTest {
                 };
         RaftMemberSettings settings =
                 new RaftMemberSettings(
-                        MEMBERS.getFirst(),
-                        MEMBERS,
-                        folder,
-                        Duration.ofMillis(100),
-                        Duration.ofMillis(50));
+                        MEMBERS.getFirst(), MEMBERS, folder, timeout, Duration.ofMillis(50));
         ManualRuntime time = new ManualRuntime();
         var tracker = new LeaderTracker(time, new NodeId(settings.self()), Optional.empty());
         return RaftMember.start(
