@@ -20,8 +20,12 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.CommandBatch;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.codec.StringPool;
+import dev.pharos.server.cluster.codec.Subjects;
+import dev.pharos.server.cluster.raft.member.LeaderTracker;
 import dev.pharos.server.cluster.raft.proposal.ProposalBatch;
+import dev.pharos.server.cluster.raft.proposal.ProposalQueue;
 import dev.pharos.server.cluster.raft.snapshot.DurableSnapshotWriter;
+import dev.pharos.server.cluster.raft.storage.AppliedIndexFile;
 import dev.pharos.server.spi.log.CommitHandler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -30,6 +34,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +42,9 @@ import org.jspecify.annotations.Nullable;
  * commands to the {@link CommitHandler} in order. Every node, including the proposing node, applies
  * a command only after Raft has committed it.
  *
- * <p>Runs on JRaft's apply thread. Exceptions are passed to {@link RaftLog}, which stops the node.
- * If an exception reached JRaft, only the state machine would stop, and the node would keep serving
- * stale data.
+ * <p>Runs on JRaft's apply thread. Exceptions are passed to {@link LogLifecycle}, which stops the
+ * node. If an exception reached JRaft, only the state machine would stop, and the node would keep
+ * serving stale data.
  */
 final class CommandStateMachine extends StateMachineAdapter {
     /**
@@ -51,7 +56,9 @@ final class CommandStateMachine extends StateMachineAdapter {
 
     private final CommitHandler handler;
 
-    private final RaftLog log;
+    private final LogParts log;
+    private final LongConsumer onLeadershipBegin;
+    private final Runnable onAllApplied;
     private final StringPool strings = new StringPool();
 
     /**
@@ -63,9 +70,25 @@ final class CommandStateMachine extends StateMachineAdapter {
     /** The index of the last entry that JRaft has passed to {@link #onApply}. */
     private long delivered;
 
-    CommandStateMachine(CommitHandler handler, RaftLog log) {
+    /** The parts of the log that this class informs about entries, leaders and failures. */
+    record LogParts(
+            Subjects subjects,
+            ApplyBacklog backlog,
+            ProposalQueue proposals,
+            SnapshotScheduler snapshots,
+            AppliedIndexFile appliedIndex,
+            LeaderTracker leaderTracker,
+            LogLifecycle lifecycle) {}
+
+    CommandStateMachine(
+            CommitHandler handler,
+            LogParts log,
+            LongConsumer onLeadershipBegin,
+            Runnable onAllApplied) {
         this.handler = handler;
         this.log = log;
+        this.onLeadershipBegin = onLeadershipBegin;
+        this.onAllApplied = onAllApplied;
     }
 
     @Override
@@ -79,12 +102,12 @@ final class CommandStateMachine extends StateMachineAdapter {
                 }
                 entries.next();
             }
-            log.appliedAll();
+            onAllApplied.run();
         } catch (Throwable failure) { // No exception may reach JRaft.
             Phrase problem =
                     new Phrase("the entry {index} of the log cannot be applied")
                             .with("index", entries.getIndex());
-            log.broken(problem, failure);
+            log.lifecycle.broken(problem, failure);
             entries.setErrorAndRollback(1, new Status(RaftError.ESTATEMACHINE, problem.english()));
         }
     }
@@ -117,7 +140,7 @@ final class CommandStateMachine extends StateMachineAdapter {
                 log.appliedIndex.setRestored();
             }
         } catch (Throwable failure) { // Any failure stops this member, as in onApply.
-            log.broken(new Phrase("the log cannot be replayed"), failure);
+            log.lifecycle.broken(new Phrase("the log cannot be replayed"), failure);
         }
     }
 
@@ -158,7 +181,7 @@ final class CommandStateMachine extends StateMachineAdapter {
         var _ =
                 applied.exceptionally(
                         failure -> {
-                            log.broken(
+                            log.lifecycle.broken(
                                     new Phrase("a committed command could not be applied"),
                                     failure);
                             return null;
@@ -185,10 +208,10 @@ final class CommandStateMachine extends StateMachineAdapter {
             log.proposals.snapshotInstalled();
             return true;
         } catch (IOException e) {
-            log.unreadable(Phrase.messageOf(e));
+            log.lifecycle.unreadable(Phrase.messageOf(e));
             return false;
         } catch (Throwable failure) { // Any failure stops this member, as in onApply.
-            log.broken(
+            log.lifecycle.broken(
                     new Phrase("the snapshot {path} cannot be read").with("path", reader.getPath()),
                     failure);
             return false;
@@ -202,7 +225,7 @@ final class CommandStateMachine extends StateMachineAdapter {
 
     @Override
     public void onLeaderStart(long term) {
-        log.onLeadershipBegin(term);
+        onLeadershipBegin.accept(term);
     }
 
     @Override
@@ -228,6 +251,6 @@ final class CommandStateMachine extends StateMachineAdapter {
 
     @Override
     public void onError(RaftException failure) {
-        log.failed(failure.getStatus().getErrorMsg());
+        log.lifecycle.failed(failure.getStatus().getErrorMsg());
     }
 }

@@ -1,11 +1,20 @@
 package dev.pharos.server.cluster.raft;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cluster.membership.ConsensusGroup;
 import dev.pharos.server.cluster.raft.member.LeaderTerm;
+import dev.pharos.server.cluster.raft.member.LeaderTracker;
 import dev.pharos.server.cluster.raft.member.RaftMember;
+import dev.pharos.server.cluster.raft.proposal.LogProgress;
+import dev.pharos.server.cluster.raft.proposal.ProposalQueue;
+import dev.pharos.server.cluster.raft.proposal.ReadIndexBarrier;
+import dev.pharos.server.cluster.raft.proposal.WriteAvailability;
 import dev.pharos.server.cluster.raft.rpc.HeartbeatBarriers;
 import dev.pharos.server.cluster.raft.rpc.PeerRaftTransport;
+import dev.pharos.server.metrics.WriteTimer;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.MemberHealth;
 import dev.pharos.server.spi.log.Freshness;
@@ -35,7 +44,7 @@ final class MemberMonitor implements MemberHealth {
     private final NodeRuntime runtime;
     private final String name;
     private final PeerRaftTransport transport;
-    private final RaftLog log;
+    private final Watched log;
     private final SlowDiskDetector disk = new SlowDiskDetector();
     private final AtomicBoolean isConfirming = new AtomicBoolean();
 
@@ -45,27 +54,39 @@ final class MemberMonitor implements MemberHealth {
     private volatile long startedMillis = Long.MAX_VALUE;
     private boolean wasOutdated;
 
-    MemberMonitor(RaftLog log, String name, PeerRaftTransport transport) {
-        this.runtime = log.runtime;
+    /** The parts of the log that the monitor samples. */
+    record Watched(
+            NodeId self,
+            WriteAvailability availability,
+            LogProgress progress,
+            LeaderTracker leaderTracker,
+            ApplyBacklog backlog,
+            ProposalQueue proposals,
+            ReadIndexBarrier readBarrier,
+            DiskSpaceGuard diskGuard,
+            WriteTimer writes) {}
+
+    MemberMonitor(NodeRuntime runtime, Watched log, String name, PeerRaftTransport transport) {
+        this.runtime = runtime;
         this.log = log;
         this.name = name;
         this.transport = transport;
     }
 
     /** Starts to take samples, and continues until the log is stopped. */
-    void start(RaftMember member) {
+    void start(RaftMember member, ConsensusGroup group) {
         startedMillis = runtime.steadyMillis();
         log.leaderTracker.onChange(this::confirmIfOverdue);
-        runtime.tasks().execute(() -> sample(member));
+        runtime.tasks().execute(() -> sample(member, group));
     }
 
-    private void sample(RaftMember member) {
+    private void sample(RaftMember member, ConsensusGroup group) {
         log.diskGuard.checkSpace();
         disk.sample(log.writes.latest());
         log.leaderTracker
                 .leader()
                 .filter(one -> one.id().equals(log.self))
-                .ifPresent(own -> lead(member, own));
+                .ifPresent(own -> lead(member, group, own));
         followBarriers(member.lastProgress().applied());
         confirmIfOverdue();
         log.proposals.check();
@@ -73,20 +94,20 @@ final class MemberMonitor implements MemberHealth {
             wasOutdated = !wasOutdated;
             String state =
                     wasOutdated ? "is lagging behind the Raft log" : "has caught up with the log";
-            LOG.info("this node {} applied={}", state, log.lastAppliedIndex());
+            LOG.info("this node {} applied={}", state, member.lastProgress().applied());
         }
         if (!log.availability.isEnded()) {
-            runtime.afterAbout(INTERVAL, runtime.tasks(), () -> sample(member));
+            runtime.afterAbout(INTERVAL, runtime.tasks(), () -> sample(member, group));
         }
     }
 
-    private void lead(RaftMember member, LeaderTerm own) {
+    private void lead(RaftMember member, ConsensusGroup group, LeaderTerm own) {
         transport
                 .barriers()
                 .lead(
                         own.id(),
                         own.term(),
-                        List.of(log.leaderTracker.members(), log.group().members()),
+                        List.of(log.leaderTracker.members(), group.members()),
                         () ->
                                 Math.max(
                                         member.lastProgress().committed(),
@@ -120,7 +141,10 @@ final class MemberMonitor implements MemberHealth {
         if (log.progress.majority().isOverdue()
                 && log.leaderTracker.reachableLeader().isPresent()
                 && isConfirming.compareAndSet(false, true)) {
-            var _ = log.barrier().whenComplete((_, _) -> isConfirming.set(false));
+            var _ =
+                    log.readBarrier
+                            .await(Deadline.CLIENT)
+                            .whenComplete((_, _) -> isConfirming.set(false));
         }
     }
 

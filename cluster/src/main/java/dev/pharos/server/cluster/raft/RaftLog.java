@@ -6,7 +6,6 @@ import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
@@ -33,17 +32,16 @@ import dev.pharos.server.cluster.raft.snapshot.SnapshotSource;
 import dev.pharos.server.cluster.raft.storage.AppliedIndexFile;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
 import dev.pharos.server.cluster.raft.storage.FileDisk;
-import dev.pharos.server.cluster.raft.storage.LogException;
 import dev.pharos.server.cluster.raft.storage.VoteStorage;
 import dev.pharos.server.metrics.Histogram;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.WriteTimer;
 import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.MemberHealth;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.RaftControl;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.log.BackupSource;
@@ -58,12 +56,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The replicated log, which uses Raft to put all durable commands into the same order on every
@@ -82,28 +77,28 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     /** The number of election timeouts after which a leader transfer counts as failed. */
     private static final long TRANSFER_TIMEOUTS = 2;
 
-    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
+    private final NodeRuntime runtime;
+    private final RaftSettings settings;
+    private final Subjects subjects;
 
-    final NodeRuntime runtime;
-    final RaftSettings settings;
-    final Subjects subjects;
-    private final Executor loop;
-    final ApplyBacklog backlog = new ApplyBacklog();
-    final WriteAvailability availability;
-    final NodeId self;
-    final LogProgress progress;
-    final LeaderTracker leaderTracker;
+    private final ApplyBacklog backlog = new ApplyBacklog();
+    private final WriteAvailability availability;
+    private final NodeId self;
+    private final LogProgress progress;
+    private final LeaderTracker leaderTracker;
     private final ReadIndexBarrier readBarrier;
-    final SnapshotScheduler snapshots;
-    final ProposalQueue proposals;
-    final DiskSpaceGuard diskGuard;
-    final WriteTimer writes;
-    final AppliedIndexFile appliedIndex;
+    private final SnapshotScheduler snapshots;
+    private final ProposalQueue proposals;
+    private final DiskSpaceGuard diskGuard;
+
+    private final AppliedIndexFile appliedIndex;
     private final Optional<ClusterParts> clusterParts;
     private final Optional<MemberMonitor> monitor;
     private final LogStorage storage;
-    private final CompletableFuture<Void> ready = new CompletableFuture<>();
-    private final RaftMember.Dependencies memberDependencies;
+    private final LogLifecycle lifecycle;
+    private final FileDisk folder;
+    private final ElectionTimeout electionTimeout;
+    private final Dependencies dependencies;
     private volatile @Nullable RaftMember member;
 
     /**
@@ -126,17 +121,15 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     /** The components that exist only in a cluster. */
     private record ClusterParts(
-            ProposalForwarder forwarder,
-            PeerRaftTransport transport,
-            RaftGroup group,
-            MajorityCheck majority) {}
+            ProposalForwarder forwarder, PeerRaftTransport transport, MajorityCheck majority) {}
 
     private RaftLog(NodeRuntime runtime, RaftSettings settings, Dependencies dependencies)
             throws IOException {
         this.runtime = runtime;
         this.settings = settings;
+        this.dependencies = dependencies;
         this.subjects = dependencies.subjects();
-        this.loop = runtime.loop("log");
+
         this.self = new NodeId(settings.member().self());
         Optional<String> name = dependencies.cluster().map(all -> all.network().nameOf(self));
         this.availability = name.map(WriteAvailability::new).orElseGet(WriteAvailability::new);
@@ -156,7 +149,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                         readBarrier,
                         this::send,
                         dependencies.meter().batches());
-        leaderTracker.onChange(this::onLeaderChange);
+
         Path home = settings.member().folder();
         this.diskGuard =
                 new DiskSpaceGuard(
@@ -164,18 +157,55 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                         availability,
                         WatchedFolder.of(home, dependencies.meter()),
                         proposals::run);
-        this.writes = dependencies.meter().writes();
+        WriteTimer writes = dependencies.meter().writes();
+        this.lifecycle =
+                new LogLifecycle(runtime.loop("log"), availability, proposals, readBarrier, writes);
+        var watched =
+                new MemberMonitor.Watched(
+                        self,
+                        availability,
+                        progress,
+                        leaderTracker,
+                        backlog,
+                        proposals,
+                        readBarrier,
+                        diskGuard,
+                        writes);
         this.monitor =
                 clusterParts.map(
-                        all -> new MemberMonitor(this, name.orElseThrow(), all.transport()));
+                        all ->
+                                new MemberMonitor(
+                                        runtime, watched, name.orElseThrow(), all.transport()));
+        Consumer<Phrase> onFullDisk =
+                clusterParts.isEmpty() ? lifecycle::failStartOnFullDisk : _ -> {};
         this.storage =
                 dependencies
                         .storage()
-                        .apply(settings.member().log(), diskGuard.listener(this::onFullDisk));
-        FileDisk folder = FileDisk.at(home, Histogram.ofTimes());
+                        .apply(settings.member().log(), diskGuard.listener(onFullDisk));
+        this.folder = FileDisk.at(home, Histogram.ofTimes());
         this.appliedIndex = new AppliedIndexFile(folder);
 
-        var stateMachine = new CommandStateMachine(dependencies.handler(), this);
+        this.electionTimeout =
+                new ElectionTimeout(
+                        runtime,
+                        leaderTracker,
+                        settings.member(),
+                        interval -> member().ifPresent(own -> own.checkLeaderEvery(interval)));
+    }
+
+    private RaftMember.Dependencies memberDependencies() {
+        var parts =
+                new CommandStateMachine.LogParts(
+                        subjects,
+                        backlog,
+                        proposals,
+                        snapshots,
+                        appliedIndex,
+                        leaderTracker,
+                        lifecycle);
+        var stateMachine =
+                new CommandStateMachine(
+                        dependencies.handler(), parts, this::onLeadershipBegin, this::appliedAll);
         var transport =
                 clusterParts.<RaftTransport>map(ClusterParts::transport).orElse(RaftTransport.NONE);
         var votes =
@@ -183,31 +213,21 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                         diskGuard.retryingListener(
                                 () -> member().filter(RaftMember::flushVote).isPresent()),
                         failure ->
-                                broken(
+                                lifecycle.broken(
                                         new Phrase("this member cannot save its vote to disk"),
                                         failure),
-                        writes);
+                        dependencies.meter().writes());
         Runnable replay = () -> stateMachine.replay(storage);
-        this.memberDependencies =
-                new RaftMember.Dependencies(
-                        stateMachine,
-                        replay,
-                        storage,
-                        folder,
-                        transport,
-                        votes,
-                        createElectionTimeout(dependencies));
+        return new RaftMember.Dependencies(
+                stateMachine, replay, storage, folder, transport, votes, electionTimeout);
     }
 
-    private ElectionTimeout createElectionTimeout(Dependencies dependencies) {
-        var timeout =
-                new ElectionTimeout(
-                        runtime,
-                        leaderTracker,
-                        settings.member(),
-                        interval -> member().ifPresent(own -> own.checkLeaderEvery(interval)));
-        dependencies.cluster().ifPresent(all -> all.network().addListener(timeout));
-        return timeout;
+    /** Lets other nodes call this log. The constructor must have finished by then. */
+    private void serve(PeerNetwork network) {
+        leaderTracker.onEnd(raftGroup()::onLeadershipEnd);
+        network.addListener(electionTimeout);
+        network.addListener((_, isReached) -> onReachChange(isReached));
+        clusterParts.orElseThrow().forwarder().serve();
     }
 
     private void onReachChange(boolean isReached) {
@@ -233,12 +253,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     private ClusterParts createClusterParts(ClusterAccess cluster) {
         PeerRaftTransport transport = new PeerRaftTransport(runtime, cluster.network());
-        RaftGroup group = new RaftGroup(runtime, settings.member(), leaderTracker, transport, this);
-        leaderTracker.onEnd(group::onLeadershipEnd);
+
         return new ClusterParts(
                 new ProposalForwarder(runtime, cluster.network(), this::proposeForwarded, subjects),
                 transport,
-                group,
                 new MajorityCheck(self, cluster.network(), transport, leaderTracker));
     }
 
@@ -265,13 +283,9 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             NodeRuntime runtime, RaftSettings settings, Dependencies dependencies)
             throws IOException {
         RaftLog log = new RaftLog(runtime, settings, dependencies);
-        if (log.clusterParts.isPresent()) {
-            log.clusterParts.get().forwarder().serve();
-            dependencies
-                    .cluster()
-                    .orElseThrow()
-                    .network()
-                    .addListener((_, isReached) -> log.onReachChange(isReached));
+        log.leaderTracker.onChange(log::onLeaderChange);
+        if (dependencies.cluster().isPresent()) {
+            log.serve(dependencies.cluster().get().network());
         } else {
             log.begin(settings.member().founders());
             log.awaitReady();
@@ -282,9 +296,9 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     private void begin(List<String> founders) throws IOException {
         try {
-            member = RaftMember.start(settings.member().with(founders), memberDependencies);
+            member = RaftMember.start(settings.member().with(founders), memberDependencies());
         } catch (IOException e) {
-            throw startFailure().orElse(e);
+            throw lifecycle.startFailure().orElse(e);
         }
     }
 
@@ -305,7 +319,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             noteMembers();
         }
         startSnapshots();
-        monitor.orElseThrow().start(member().orElseThrow());
+        monitor.orElseThrow().start(member().orElseThrow(), group());
     }
 
     /**
@@ -326,7 +340,12 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      * @throws IllegalStateException if this node runs standalone
      */
     public ConsensusGroup group() {
-        return clusterParts.map(ClusterParts::group).orElseThrow(RaftLog::standalone);
+        return raftGroup();
+    }
+
+    private RaftGroup raftGroup() {
+        PeerRaftTransport transport = clusterParts.orElseThrow(RaftLog::standalone).transport();
+        return new RaftGroup(runtime, settings.member(), leaderTracker, transport, this);
     }
 
     /**
@@ -368,7 +387,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     /** Returns this node's role, term and indexes in the group, or empty if it is not a member. */
     public Optional<ClusterView.RaftStatus> status() {
         return clusterParts.isPresent()
-                ? clusterParts.get().group().status()
+                ? group().status()
                 : leaderTracker.leader().map(this::alone);
     }
 
@@ -394,21 +413,11 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     private void awaitReady() throws IOException {
         try {
-            ready.join();
+            lifecycle.awaitReady();
         } catch (CompletionException e) {
             close();
-            throw startFailure().orElse(new IOException(e));
+            throw lifecycle.startFailure().orElse(new IOException(e));
         }
-    }
-
-    /**
-     * Returns the first failure that occurred while the log was starting. It is the root cause of
-     * any later failures.
-     */
-    private Optional<IOException> startFailure() {
-        return ready.isCompletedExceptionally()
-                ? Optional.of(new PhrasedException(Phrase.messageOf(ready.exceptionNow())))
-                : Optional.empty();
     }
 
     @Override
@@ -507,7 +516,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             StageFailures.awaitQuietly(proposals.drained(), DRAIN);
             transferLeadership();
         }
-        var _ = end(STOPPING);
+        var _ = lifecycle.end(STOPPING);
         snapshots.stop();
         if (availability.isFull()) {
             // A write is waiting for disk space, and closing the Raft member would wait for that
@@ -567,36 +576,15 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Makes the startup of a standalone node fail when the disk is full, instead of hanging until
-     * there is space.
-     */
-    private void onFullDisk(Phrase reason) {
-        if (clusterParts.isEmpty()) {
-            Fault refusal =
-                    new Fault.Unavailable(
-                            reason, new Phrase("free some disk space, then start the node again"));
-            ready.completeExceptionally(new FaultException(refusal));
-        }
-    }
-
-    private boolean end(Fault reason) {
-        boolean first = availability.end(reason);
-        ready.completeExceptionally(new FaultException(reason));
-        proposals.run();
-        readBarrier.check();
-        return first;
-    }
-
-    /**
      * Called on the JRaft thread when this node has become the leader and has received all earlier
      * committed entries.
      */
-    void onLeadershipBegin(long term) {
+    private void onLeadershipBegin(long term) {
         leaderTracker.becomeLeader(term);
         noteMembers();
         proposals.retrySentBefore(term);
-        StageFailures.relay(backlog.allApplied(), ready);
-        clusterParts.ifPresent(all -> all.group().announceCommit());
+        lifecycle.setReadyAfter(backlog.allApplied());
+        clusterParts.ifPresent(_ -> raftGroup().announceCommit());
     }
 
     /**
@@ -614,57 +602,11 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      * Called on the JRaft thread when all entries committed so far have been passed to the state
      * machine.
      */
-    void appliedAll() {
+    private void appliedAll() {
         proposals.run();
         if (!proposals.hasEntryInFlight()) {
-            clusterParts.ifPresent(all -> all.group().announceCommit());
+            clusterParts.ifPresent(_ -> raftGroup().announceCommit());
         }
-    }
-
-    /**
-     * Called on the JRaft thread when the log can no longer accept entries, because its disk or
-     * JRaft itself has failed.
-     */
-    void failed(String cause) {
-        Fault reason =
-                new Fault.Unavailable(
-                        new Phrase("the log cannot be written: {cause}")
-                                .with("cause", ForeignText.of(cause)),
-                        new Phrase(
-                                "repair the disk of the data folder, then start this node again"));
-        if (end(reason)) {
-            writes.fail(cause);
-            LOG.error("the replicated log has stopped cause=\"{}\"", cause);
-        }
-    }
-
-    /**
-     * Called on the JRaft thread when the saved state cannot be restored because one of its files
-     * is damaged.
-     */
-    void unreadable(Phrase problem) {
-        if (ready.isDone()) {
-            broken(problem, new PhrasedException(problem));
-        } else {
-            var _ = end(new Fault.Unavailable(problem, LogException.REMEDY));
-        }
-    }
-
-    /**
-     * Stops the node, because its state may no longer match the Raft log. The method throws the
-     * failure on an event loop thread, where an uncaught exception ends the process.
-     */
-    void broken(Phrase problem, Throwable cause) {
-        var _ =
-                end(
-                        new Fault.Unavailable(
-                                problem,
-                                new Phrase(
-                                        "this node is stopping; see its log file for the cause")));
-        loop.execute(
-                () -> {
-                    throw new IllegalStateException(problem.english(), cause);
-                });
     }
 
     private static IllegalStateException standalone() {
