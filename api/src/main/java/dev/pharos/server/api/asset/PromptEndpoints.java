@@ -20,6 +20,7 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.ErrorRule;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.response.Results;
@@ -138,6 +139,7 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
                 Stream.of(
                         get(USER, "Returns an online version of a prompt")
                                 .at("/v3/client/ai/prompt")
+                                .errors(ErrorRule.GENERIC_NOT_FOUND)
                                 .takes(PROMPT, SELECTOR, MD5)
                                 .blocking(this::read),
                         get(USER, "Searches for prompts")

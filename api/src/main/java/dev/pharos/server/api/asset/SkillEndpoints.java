@@ -20,6 +20,7 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.ErrorRule;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.response.UnsupportedPaths;
@@ -117,6 +118,7 @@ public record SkillEndpoints(AssetService assets) implements Endpoints {
                 Stream.of(
                         get(USER, "Downloads an online version of a skill as a zip file")
                                 .at("/v3/client/ai/skills")
+                                .errors(ErrorRule.GENERIC_NOT_FOUND)
                                 .takes(READ_SKILL, SELECTOR, MD5)
                                 .blocking(this::download),
                         get(USER, "Searches for skills")
@@ -158,7 +160,9 @@ public record SkillEndpoints(AssetService assets) implements Endpoints {
                                 .at(paths("skills"))
                                 .takes(SKILL, AssetParams.VERSION)
                                 .blocking(lifecycle::remove));
-        return Stream.concat(own, lifecycle.endpoints().stream()).toList();
+        return Stream.concat(own, lifecycle.endpoints().stream())
+                .map(one -> one.withErrors(ErrorRule.REASON_AS_MESSAGE))
+                .toList();
     }
 
     private HttpResponse download(Request request) {

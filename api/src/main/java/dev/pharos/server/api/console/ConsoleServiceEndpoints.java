@@ -21,6 +21,7 @@ import dev.pharos.server.api.endpoint.Endpoint.Form;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.ErrorRule;
 import dev.pharos.server.api.json.naming.NameExpression;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.Results;
@@ -181,6 +182,7 @@ public record ConsoleServiceEndpoints(
                         .answers(InstancePage.class, this::listInstances),
                 delete(USER, "Deregisters a persistent instance")
                         .at("/v3/console/ops/instance")
+                        .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
                         .takes(ADDRESS, SERVICE)
                         .returns(Form.ONE, Results.Ok.class)
                         .async(Responses.okAfter(this::removePersistent)),

@@ -2,14 +2,17 @@ package dev.pharos.server.api.endpoint;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import dev.pharos.server.api.http.ErrorRule;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.ResultCode;
 import dev.pharos.server.service.Page;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -56,7 +59,19 @@ public record Endpoint(
      * @param path the path without the context path. It may end in {@code *} to match one segment,
      *     or in {@code **} to match any number of segments.
      */
-    public record Location(String method, String path, Access access) {}
+    public record Location(String method, String path, Access access, Set<ErrorRule> errorRules) {
+        private Location with(ErrorRule rule) {
+            Set<ErrorRule> rules = EnumSet.of(rule);
+            rules.addAll(errorRules);
+            return new Location(method, path, access, rules);
+        }
+    }
+
+    /** Returns a copy whose errors also follow this rule, at all paths. */
+    public Endpoint withErrors(ErrorRule rule) {
+        List<Location> changed = locations.stream().map(one -> one.with(rule)).toList();
+        return new Endpoint(summary, changed, params, selector, mode, body, answer, handler);
+    }
 
     /**
      * The first step in declaring an endpoint, with its HTTP method, access rule and summary. Call
@@ -103,8 +118,14 @@ public record Endpoint(
 
         private Builder add(String method, Access access, String... paths) {
             for (String path : paths) {
-                locations.add(new Location(method, path, access));
+                locations.add(new Location(method, path, access, Set.of()));
             }
+            return this;
+        }
+
+        /** Declares a rule for the errors at the paths that were added before this call. */
+        public Builder errors(ErrorRule rule) {
+            locations.replaceAll(one -> one.with(rule));
             return this;
         }
 

@@ -130,6 +130,9 @@ public final class Operation {
                 at.access() == location.access() && endpoint.mode() == mode,
                 "endpoints that all have the same access level and the same Route.Mode (such as"
                         + " BLOCKING)");
+        require(
+                at.errorRules().equals(location.errorRules()),
+                "endpoints that all have the same error rules");
         variants.add(variants.size() - (hasLast ? 1 : 0), new Variant(endpoint));
     }
 
@@ -170,7 +173,13 @@ public final class Operation {
      */
     public Route route(String context, Authenticator authenticator) {
         String whole = path().equals("/") && !context.isEmpty() ? context : context + path();
-        return new Route(method(), whole, mode, authenticator, call -> serve(call, whole));
+        return new Route(
+                method(),
+                whole,
+                mode,
+                authenticator,
+                location.errorRules(),
+                call -> serve(call, whole));
     }
 
     private CompletionStage<HttpResponse> serve(HttpCall call, String route) {

@@ -24,6 +24,11 @@ public interface ErrorResponder {
      */
     HttpResponse response(HttpCall call, Throwable failure);
 
+    /** Returns the responder for a route that declares these rules. */
+    default ErrorResponder with(Set<ErrorRule> rules) {
+        return this;
+    }
+
     /**
      * Returns the message for an error.
      *

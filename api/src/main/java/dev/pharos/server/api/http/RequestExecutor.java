@@ -105,7 +105,8 @@ final class RequestExecutor {
 
     /** Returns the response for an error, in the format of the API that the path belongs to. */
     HttpResponse refusal(HttpCall call, Fault fault) {
-        return failed(router.errorsFor(call.path()), call, new FaultException(fault));
+        return failed(
+                router.find(call.method(), call.path()).errors(), call, new FaultException(fault));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.http;
 
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -9,7 +10,12 @@ import java.util.concurrent.CompletionStage;
  * @param path the full decoded path, including the context path and without a trailing slash
  */
 public record Route(
-        String method, String path, Mode mode, Authenticator authenticator, Handler handler) {
+        String method,
+        String path,
+        Mode mode,
+        Authenticator authenticator,
+        Set<ErrorRule> errorRules,
+        Handler handler) {
     /** Serves the calls of a route. */
     @FunctionalInterface
     public interface Handler {
@@ -49,6 +55,6 @@ public record Route(
 
     /** Returns the same route with another handler. */
     public Route servedBy(Handler other) {
-        return new Route(method, path, mode, authenticator, other);
+        return new Route(method, path, mode, authenticator, errorRules, other);
     }
 }

@@ -63,6 +63,7 @@ public final class Router {
 
     /** The result of looking up a route. */
     sealed interface Found {
+        ErrorResponder errors();
 
         record Served(Route route, ErrorResponder errors) implements Found {}
 
@@ -168,7 +169,7 @@ public final class Router {
         PathRoutes place =
                 places.computeIfAbsent(
                         route.path(), _ -> new PathRoutes(section, new LinkedHashMap<>()));
-        Found.Served served = new Found.Served(route, section.errors());
+        Found.Served served = new Found.Served(route, section.errors().with(route.errorRules()));
         if (!Objects.equals(place.section(), section)
                 || place.methods().put(route.method(), served) != null) {
             throw new IllegalArgumentException(

@@ -14,6 +14,7 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.ErrorRule;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.ResultCode;
@@ -45,18 +46,22 @@ public record McpClientEndpoints(McpService servers) implements Endpoints {
         return List.of(
                 post(USER, "Publishes a new version of an MCP server, and returns the server's id")
                         .at(PATH)
+                        .errors(ErrorRule.GENERIC_NOT_FOUND)
                         .takes(SENT, IS_DRAFT)
                         .async(this::release),
                 post(USER, "Registers an endpoint of an MCP server. It needs heartbeats")
                         .at(PATH + "/endpoints")
+                        .errors(ErrorRule.GENERIC_NOT_FOUND)
                         .takes(CLIENT, SERVER, VERSION, ADDRESS)
                         .async(this::register),
                 delete(USER, "Deregisters an endpoint of an MCP server")
                         .at(PATH + "/endpoints")
+                        .errors(ErrorRule.GENERIC_NOT_FOUND)
                         .takes(CLIENT, SERVER, ADDRESS)
                         .async(this::deregister),
                 put(USER, "Sends a heartbeat for all MCP endpoints of a client")
                         .at(PATH + "/endpoints/heartbeat")
+                        .errors(ErrorRule.GENERIC_NOT_FOUND)
                         .takes(CLIENT)
                         .blocking(this::heartbeat),
                 get(USER, "Tells Nacos 3.3 clients which AI features work over HTTP")

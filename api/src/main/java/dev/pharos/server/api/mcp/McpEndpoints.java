@@ -12,6 +12,7 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.ErrorRule;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
@@ -61,8 +62,9 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                                 USER,
                                 "Shows a version of an MCP server. Identify the server by its id or"
                                         + " its name")
-                        .at(PATHS)
-                        .alsoAs("GET", McpClientEndpoints.PATH)
+                        .at(McpClientEndpoints.PATH)
+                        .errors(ErrorRule.GENERIC_NOT_FOUND)
+                        .alsoAs("GET", PATHS)
                         .takes(SERVER, VERSION)
                         .blocking(this::detail),
                 post(USER, "Creates an MCP server").at(PATHS).takes(SENT).async(this::create),

@@ -18,6 +18,7 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.ErrorRule;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
@@ -81,6 +82,7 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
                                 "Sends a heartbeat for an ephemeral instance. If the instance is"
                                         + " unknown, the client must register it again")
                         .at("/v3/client/ns/instance")
+                        .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
                         .when(text("heartBeat").flag().or(false))
                         .takes(ADDRESS, SERVICE)
                         .async(this::beatV3));

@@ -22,6 +22,7 @@ import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.ErrorRule;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.ResultCode;
@@ -67,6 +68,7 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
         return List.of(
                 get(USER, "Shows an instance")
                         .at("/v1/ns/instance", "/v2/ns/instance", "/v3/admin/ns/instance")
+                        .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
                         .takes(SERVICE, SHOWN)
                         .immediate(this::detail),
                 get(USER, "Lists all instances of a service")

@@ -21,6 +21,7 @@ import dev.pharos.server.api.endpoint.Endpoint.Form;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.ErrorRule;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.Results;
@@ -84,6 +85,7 @@ public record InstanceWriteEndpoints(
         return List.of(
                 post(USER, "Registers an instance")
                         .at(PATHS)
+                        .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
                         .takes(SERVICE, ADDRESS, WEIGHT, HEALTHY, ENABLED, EPHEMERAL, METADATA)
                         .async(Responses.okAfter(this::register)),
                 delete(
@@ -91,6 +93,7 @@ public record InstanceWriteEndpoints(
                                 "Deregisters an instance. Also succeeds if the instance does not"
                                         + " exist")
                         .at(PATHS)
+                        .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
                         .takes(SERVICE, ADDRESS, EPHEMERAL, CHECKED_IN_V1)
                         .async(Responses.okAfter(this::deregister)),
                 put(USER, "Changes all properties of an instance")
@@ -99,6 +102,7 @@ public record InstanceWriteEndpoints(
                                 "/v2/ns/instance",
                                 "/v3/admin/ns/instance",
                                 "/v3/console/ns/instance")
+                        .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
                         .takes(SERVICE, ADDRESS, WEIGHT, HEALTHY, ENABLED, EPHEMERAL, METADATA)
                         .async(Responses.okAfter(this::update)),
                 adjust.at("/v1/ns/instance")
@@ -106,11 +110,13 @@ public record InstanceWriteEndpoints(
                         .takes(ADJUSTMENT, LASTING)
                         .async(Responses.okAfter(request -> adjust(request, request.get(LASTING)))),
                 adjust.at("/v3/console/ops/instance")
+                        .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
                         .takes(ADJUSTMENT)
                         .returns(Form.ONE, Results.Ok.class)
                         .async(Responses.okAfter(request -> adjust(request, true))),
                 patch(USER, "Changes an instance. The service name must be groupName@@serviceName")
                         .at("/v2/ns/instance")
+                        .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
                         .takes(
                                 PATCH_ENABLED,
                                 PATCH_WEIGHT,
@@ -123,9 +129,10 @@ public record InstanceWriteEndpoints(
                         .at(
                                 "/v1/ns/health",
                                 "/v1/ns/health/instance",
-                                "/v2/ns/health",
                                 "/v2/ns/health/instance",
                                 "/v3/admin/ns/health/instance")
+                        .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
+                        .alsoAs("PUT", "/v2/ns/health")
                         .takes(NEW_HEALTH, SERVICE, ADDRESS)
                         .async(Responses.okAfter(this::markHealth)));
     }

@@ -14,6 +14,7 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.ErrorRule;
 import dev.pharos.server.api.json.naming.NamingJson;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.service.naming.ServiceCatalogService;
@@ -69,6 +70,7 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
                                 "/v1/ns/cluster",
                                 "/v3/admin/ns/cluster",
                                 "/v3/console/ns/service/cluster")
+                        .errors(ErrorRule.MISSING_SERVICE_AS_SERVER_ERROR)
                         .takes(
                                 SERVICE,
                                 CLUSTER_NAME,

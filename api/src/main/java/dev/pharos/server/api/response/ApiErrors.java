@@ -5,6 +5,7 @@ import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.http.ErrorResponder;
+import dev.pharos.server.api.http.ErrorRule;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.InvalidJsonException;
@@ -22,18 +23,40 @@ import java.util.function.Consumer;
  * <p>In the APIs v1, errors are plain text, except that an unknown path gets the JSON error page
  * that Nacos' clients parse.
  */
-public enum ApiErrors implements ErrorResponder {
-    NAMING_V1,
-    AUTH_V1,
+public final class ApiErrors implements ErrorResponder {
+    public static final ApiErrors NAMING_V1 = new ApiErrors(Format.NAMING_V1, Set.of());
+    public static final ApiErrors AUTH_V1 = new ApiErrors(Format.AUTH_V1, Set.of());
+
     /** The configuration API v1, the console API v1, and the paths outside of all APIs. */
-    OTHER_V1,
+    public static final ApiErrors OTHER_V1 = new ApiErrors(Format.OTHER_V1, Set.of());
+
     /** The APIs v2 and v3, whose errors have an envelope with a {@link ResultCode}. */
-    ENVELOPE;
+    public static final ApiErrors ENVELOPE = new ApiErrors(Format.ENVELOPE, Set.of());
 
     private static final Set<String> METHODS =
             Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
     private static final String PREFLIGHT_SECONDS = "18000";
     private static final String FAILED = "the server failed; its log says why";
+
+    private enum Format {
+        NAMING_V1,
+        AUTH_V1,
+        OTHER_V1,
+        ENVELOPE
+    }
+
+    private final Format format;
+    private final Set<ErrorRule> rules;
+
+    private ApiErrors(Format format, Set<ErrorRule> rules) {
+        this.format = format;
+        this.rules = rules;
+    }
+
+    @Override
+    public ApiErrors with(Set<ErrorRule> declared) {
+        return new ApiErrors(format, declared);
+    }
 
     public static ApiErrors of(Api api) {
         return switch (api) {
@@ -56,12 +79,12 @@ public enum ApiErrors implements ErrorResponder {
                                     ResultCode.PARAMETER_MISSING,
                                     broken.phrase().english());
                     default ->
-                            this == ENVELOPE
+                            format == Format.ENVELOPE
                                     ? Results.refusal(500, ResultCode.SERVER_ERROR, FAILED)
                                     : HttpResponse.text(500, FAILED);
                 };
         return call.wantsCodedErrors()
-                ? CodedErrors.add(plain, this == ENVELOPE, call, failure)
+                ? CodedErrors.add(plain, format == Format.ENVELOPE, call, failure)
                 : plain;
     }
 
@@ -71,12 +94,12 @@ public enum ApiErrors implements ErrorResponder {
     }
 
     private HttpResponse response(HttpCall call, int status, ResultCode code, String reason) {
-        return switch (this) {
+        return switch (format) {
             case NAMING_V1 -> Responses.acceptedText(call, status, reason);
             case AUTH_V1, OTHER_V1 -> HttpResponse.text(status, reason);
-            // nacos-cli shows only the message of a refusal.
+
             case ENVELOPE ->
-                    call.path().contains("/ai/skills")
+                    rules.contains(ErrorRule.REASON_AS_MESSAGE)
                             ? Results.of(status, code, reason, json -> json.text("data", reason))
                             : Results.refusal(status, code, reason);
         };
@@ -87,18 +110,20 @@ public enum ApiErrors implements ErrorResponder {
             case Fault.Invalid invalid -> invalid.topic() == Topic.ACCEPTED_TYPE ? 406 : 400;
             case Fault.TooLarge large -> large.topic() == Topic.BODY ? 413 : 400;
             case Fault.NotFound missing ->
-                    switch (this) {
+                    switch (format) {
                         case NAMING_V1 -> missing.topic() == Topic.INSTANCE ? 404 : 400;
                         case AUTH_V1 -> 400;
                         case OTHER_V1 -> 404;
                         case ENVELOPE -> missing.topic() == Topic.SERVICE ? 400 : 404;
                     };
             case Fault.FailedPrecondition state ->
-                    this == OTHER_V1 || (this == ENVELOPE && isConflict(state)) ? 409 : 400;
+                    format == Format.OTHER_V1 || (format == Format.ENVELOPE && isConflict(state))
+                            ? 409
+                            : 400;
             case Fault.Conflict _ -> 409;
             case Fault.Denied _, Fault.Unauthenticated _ -> 403;
             case Fault.Busy _, Fault.NoLeader _, Fault.Unavailable _ -> 503;
-            case Fault.OutcomeUnknown _ -> this == NAMING_V1 ? 500 : 504;
+            case Fault.OutcomeUnknown _ -> format == Format.NAMING_V1 ? 500 : 504;
         };
     }
 
@@ -109,11 +134,11 @@ public enum ApiErrors implements ErrorResponder {
         };
     }
 
-    private static ResultCode code(HttpCall call, Fault fault) {
+    private ResultCode code(HttpCall call, Fault fault) {
         return switch (fault) {
             case Fault.Invalid invalid -> code(invalid);
             case Fault.TooLarge _ -> ResultCode.PARAMETER_INVALID;
-            case Fault.NotFound missing -> code(call.path(), missing);
+            case Fault.NotFound missing -> code(missing);
             case Fault.FailedPrecondition state -> code(call.method(), state);
             case Fault.Conflict _ -> ResultCode.CONFLICT;
             case Fault.Denied _, Fault.Unauthenticated _ -> ResultCode.ACCESS_DENIED;
@@ -135,16 +160,17 @@ public enum ApiErrors implements ErrorResponder {
         };
     }
 
-    private static ResultCode code(String path, Fault.NotFound missing) {
-        if (missing.topic() == Topic.SERVICE && path.endsWith("/instance")) {
+    private ResultCode code(Fault.NotFound missing) {
+        if (missing.topic() == Topic.SERVICE
+                && rules.contains(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)) {
             return ResultCode.INSTANCE_INVALID;
         }
-        if (path.contains("/client/ai/")) {
+        if (rules.contains(ErrorRule.GENERIC_NOT_FOUND)) {
             return ResultCode.NOT_FOUND;
         }
         return switch (missing.topic()) {
             case SERVICE ->
-                    path.endsWith("/cluster")
+                    rules.contains(ErrorRule.MISSING_SERVICE_AS_SERVER_ERROR)
                             ? ResultCode.SERVER_ERROR
                             : ResultCode.SERVICE_NOT_FOUND;
             case NAMESPACE -> ResultCode.NAMESPACE_NOT_FOUND;
@@ -178,7 +204,7 @@ public enum ApiErrors implements ErrorResponder {
 
     @Override
     public HttpResponse notFound(HttpCall call) {
-        return switch (this) {
+        return switch (format) {
             case NAMING_V1 ->
                     page(
                             call,
@@ -198,11 +224,11 @@ public enum ApiErrors implements ErrorResponder {
 
     @Override
     public HttpResponse methodNotAllowed(HttpCall call, Set<String> allowed) {
-        if (this == NAMING_V1) {
+        if (format == Format.NAMING_V1) {
             return notAllowedInNaming(call);
         }
         String methods = String.join(", ", allowed);
-        if (this != ENVELOPE && call.method().equals("OPTIONS")) {
+        if (format != Format.ENVELOPE && call.method().equals("OPTIONS")) {
             return preflight(call, ConfigResponses.json("").withHeader("Allow", methods));
         }
         String reason = "method: " + call.method() + " (expected: " + methods + ")";

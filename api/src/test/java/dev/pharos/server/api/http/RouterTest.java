@@ -110,6 +110,7 @@ final class RouterTest {
     }
 
     private static Route route(String method, String path, Route.Handler handler) {
-        return new Route(method, path, Route.Mode.NON_BLOCKING, Authenticator.NONE, handler);
+        return new Route(
+                method, path, Route.Mode.NON_BLOCKING, Authenticator.NONE, Set.of(), handler);
     }
 }

@@ -37,23 +37,23 @@ record ClientServers(NodeCore node, EventLoops loops) {
      * system chooses the port.
      */
     UdpSubscriptions openUdp() throws IOException {
-        InetSocketAddress any = new InetSocketAddress(node.ports.httpSocket().getAddress(), 0);
+        InetSocketAddress any = new InetSocketAddress(node.ports().httpSocket().getAddress(), 0);
         UdpSender sender =
                 new UdpSender(
                         loops, any, UdpSender.Limits.standard(), UdpSubscriptions::acknowledged);
         node.onClose(sender::close);
-        node.buffers.addForClients(sender.budget());
+        node.buffers().addForClients(sender.budget());
         return new UdpSubscriptions(
-                node.runtime,
-                node.services.subscriptions(),
+                node.runtime(),
+                node.services().subscriptions(),
                 sender,
-                node.componentSettings.allowedNetworks());
+                node.componentSettings().allowedNetworks());
     }
 
     /** Loads the certificate of a port, or returns empty if the port does not use TLS. */
     Optional<TlsPort> openTls(Optional<TlsSettings> port, TlsPort.Protocol protocol)
             throws IOException {
-        Optional<TlsPort> tls = TlsPorts.open(node.runtime, port, protocol, node.findings);
+        Optional<TlsPort> tls = TlsPorts.open(node.runtime(), port, protocol, node.findings());
         if (tls.isPresent()) {
             node.onClose(tls.get()::close);
         }
@@ -62,13 +62,13 @@ record ClientServers(NodeCore node, EventLoops loops) {
 
     /** Creates the gRPC API. */
     RpcDispatcher payloads(LockService locks, PushStatistics statistics) {
-        NodeServices services = node.services;
+        NodeServices services = node.services();
         AccountServices accounts = services.accounts();
         return new RpcDispatcher(
                 new RpcDispatcher.Services(
-                        node.runtime,
-                        node.view,
-                        node.readiness,
+                        node.runtime(),
+                        node.view(),
+                        node.readiness(),
                         node.refusals(),
                         services.instances(),
                         services.catalog(),
@@ -85,19 +85,19 @@ record ClientServers(NodeCore node, EventLoops loops) {
                                 accounts.verifier(),
                                 accounts.access(),
                                 accounts.accountLog(),
-                                node.componentSettings.auth().clientLogins())));
+                                node.componentSettings().auth().clientLogins())));
     }
 
     GrpcServer grpc(Optional<TlsPort> tls, PayloadHandler payloads) {
-        var sockets = new GrpcServer.Sockets(node.ports.grpcSocket(), loops, tls);
+        var sockets = new GrpcServer.Sockets(node.ports().grpcSocket(), loops, tls);
         GrpcServer server =
                 new GrpcServer(
                         sockets,
-                        node.componentSettings.grpc(),
+                        node.componentSettings().grpc(),
                         payloads,
-                        node.meters.requests()::rpc,
-                        node.runtime::millis);
-        node.buffers.addPort(server.connectionBudget(), List.of(server.requestBudget()));
+                        node.meters().requests()::rpc,
+                        node.runtime()::millis);
+        node.buffers().addPort(server.connectionBudget(), List.of(server.requestBudget()));
         return server;
     }
 
@@ -105,16 +105,16 @@ record ClientServers(NodeCore node, EventLoops loops) {
         HttpServer server =
                 new HttpServer(
                         loops,
-                        node.componentSettings.http(),
+                        node.componentSettings().http(),
                         router,
-                        node.componentSettings.origins(),
+                        node.componentSettings().origins(),
                         done -> {
-                            node.meters
+                            node.meters()
                                     .requests()
                                     .http(done.method(), done.route(), done.status(), done.nanos());
-                            node.components.accessListener().answered(done);
+                            node.components().accessListener().answered(done);
                         });
-        node.buffers.addPort(server.connectionBudget(), server.messageBudgets());
+        node.buffers().addPort(server.connectionBudget(), server.messageBudgets());
         return server;
     }
 
@@ -122,7 +122,7 @@ record ClientServers(NodeCore node, EventLoops loops) {
         try {
             grpc.start();
         } catch (IOException e) {
-            throw node.ports.portError(e);
+            throw node.ports().portError(e);
         }
         grpc.ready();
         node.onClose(grpc::close);
@@ -137,13 +137,13 @@ record ClientServers(NodeCore node, EventLoops loops) {
      */
     void startConsolePort(HttpApis apis, Optional<TlsPort> tls) {
         SettingKey<Integer> key = SettingKeys.CONSOLE_PORT;
-        int port = node.settings.of(key);
+        int port = node.settings().of(key);
         if (port == 0) {
             return;
         }
         HttpServer server = http(apis.consoleRouter());
         try {
-            server.start(ListenPorts.socket(node.ports.address(), port), key.toString(), tls);
+            server.start(ListenPorts.socket(node.ports().address(), port), key.toString(), tls);
             LOG.info("console API is listening on port={}", port);
             node.onClose(server::close);
         } catch (IOException refused) {
@@ -151,10 +151,11 @@ record ClientServers(NodeCore node, EventLoops loops) {
                     "cannot open the console port: port={} reason=\"{}\"",
                     port,
                     refused.getMessage());
-            node.findings.report(
-                    FindingKind.CONSOLE_PORT
-                            .at(key + "=" + port)
-                            .with("reason", Phrase.messageOf(refused)));
+            node.findings()
+                    .report(
+                            FindingKind.CONSOLE_PORT
+                                    .at(key + "=" + port)
+                                    .with("reason", Phrase.messageOf(refused)));
         }
     }
 }

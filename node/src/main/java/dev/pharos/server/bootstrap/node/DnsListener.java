@@ -29,30 +29,35 @@ final class DnsListener {
     private DnsListener() {}
 
     static void start(NodeCore node, EventLoops loops) throws IOException, SettingException {
-        NamingStateMachine naming = node.state.naming();
+        NamingStateMachine naming = node.state().naming();
         DnsServer.Port port =
                 new DnsServer.Port(
-                        ListenPorts.dnsSocket(node.settings), SettingKeys.DNS_PORT.toString());
-        DnsSettings settings = zoneSettings(node.settings, node.endpoints.host());
-        ServiceIndex index = new ServiceIndex(settings, node.findings);
+                        ListenPorts.dnsSocket(node.settings()), SettingKeys.DNS_PORT.toString());
+        DnsSettings settings = zoneSettings(node.settings(), node.endpoints().host());
+        ServiceIndex index = new ServiceIndex(settings, node.findings());
         naming.watchServices(index::set).toCompletableFuture().join();
         // Only an outage stops DNS answers, not a drain. A drained node still has all data, and DNS
         // has no way to redirect clients to another node.
         CatchUpStatus status =
                 CatchUpStatus.of(
                         () ->
-                                node.readiness
+                                node.readiness()
                                         .outageReason()
                                         .or(() -> naming.catchUpStatus().staleReason()),
                         () -> naming.catchUpStatus().incompleteReason());
         Zone zone = new Zone(settings, index, naming::find, status);
         DnsServer server =
                 DnsServer.start(
-                        loops, port, DnsServer.Limits.standard(), zone, node.meters.dns()::record);
+                        loops,
+                        port,
+                        DnsServer.Limits.standard(),
+                        zone,
+                        node.meters().dns()::record);
         node.onClose(server::close);
         Supplier<List<Finding>> check =
-                () -> unknownNamespaces(settings, node.services.namespaces(), naming);
-        node.onClose(FindingWatch.start(node.runtime, node.findings, LASTING_CHECKS, check)::close);
+                () -> unknownNamespaces(settings, node.services().namespaces(), naming);
+        node.onClose(
+                FindingWatch.start(node.runtime(), node.findings(), LASTING_CHECKS, check)::close);
     }
 
     /**

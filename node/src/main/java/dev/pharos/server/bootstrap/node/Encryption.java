@@ -103,14 +103,14 @@ public final class Encryption {
      * control encryption.
      */
     Endpoints start(NodeCore node, Runnable linkCheck) {
-        DurableLog log = node.log;
+        DurableLog log = node.log();
         var service =
                 new EncryptionService(
-                        node.runtime,
+                        node.runtime(),
                         node.writer("config"),
                         state.of(EncryptionState.SUBJECT),
                         state.configs(),
-                        node.view,
+                        node.view(),
                         keys);
         if (keys.isSet()) {
             List<ContentStore> stores = new ArrayList<>();
@@ -122,7 +122,7 @@ public final class Encryption {
             node.onClose(worker::close);
         }
         node.onClose(
-                FindingWatch.start(node.runtime, node.findings, LASTING_CHECKS, this::check)
+                FindingWatch.start(node.runtime(), node.findings(), LASTING_CHECKS, this::check)
                         ::close);
         return new EncryptionEndpoints(service, log.database().isPresent(), linkCheck);
     }

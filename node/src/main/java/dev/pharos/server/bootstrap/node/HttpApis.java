@@ -146,9 +146,9 @@ public final class HttpApis {
             Supplier<HttpResponse> metrics) {
         this.node = node;
         this.console = console;
-        this.runtime = node.runtime;
-        this.services = node.services;
-        this.settings = node.settings;
+        this.runtime = node.runtime();
+        this.services = node.services();
+        this.settings = node.settings();
         this.health = healthShowing(() -> console.diagnosis.shownTo(_ -> false));
         AccountServices accounts = services.accounts();
         this.authenticator =
@@ -159,7 +159,7 @@ public final class HttpApis {
                         accounts.accountLog(),
                         new AuthSettings(settings)
                                 .authentication(
-                                        node.components.operator().map(OperatorAccess::token)));
+                                        node.components().operator().map(OperatorAccess::token)));
 
         Supplier<List<ClientConnection>> connected = () -> List.copyOf(payloads.connections());
         ClientDirectory clients =
@@ -193,7 +193,8 @@ public final class HttpApis {
         common.addAll(accounts(accounts));
         common.addAll(features);
         common.addAll(Operation.of("Links", new LinkEndpoints(links, Release::version)));
-        common.addAll(nodes(new ConnectedClients(node.view, clients, connected), payloads, links));
+        common.addAll(
+                nodes(new ConnectedClients(node.view(), clients, connected), payloads, links));
         common.addAll(console.operations(clients, transfers));
         operations.addAll(common);
         operations.addAll(ofPort(NamespaceJson.OF_2X, NacosVersion.V2));
@@ -203,7 +204,7 @@ public final class HttpApis {
                         new ActuatorEndpoints(
                                 Optional.of(metrics).filter(_ -> exposesMetrics(settings)),
                                 this::healthFor),
-                        new OpenApiEndpoint(node.endpoints.context())));
+                        new OpenApiEndpoint(node.endpoints().context())));
         operations.addAll(files);
     }
 
@@ -229,7 +230,7 @@ public final class HttpApis {
                         services.subscriptions(),
                         switches,
                         udp.statistics(),
-                        node.endpoints.address()),
+                        node.endpoints().address()),
                 new PrometheusEndpoints(
                         catalog,
                         settings.of(SettingKeys.PROMETHEUS_DISCOVERY),
@@ -243,7 +244,7 @@ public final class HttpApis {
                 "Configurations",
                 new ConfigWriteEndpoints(configs),
                 new ConfigContentEndpoints(configs),
-                new LongPolls(runtime, configs, node.readiness),
+                new LongPolls(runtime, configs, node.readiness()),
                 new ConfigReadEndpoints(configs, bodies),
                 new GrayListEndpoints(services.configs()),
                 new HistoryEndpoints(configs),
@@ -268,17 +269,17 @@ public final class HttpApis {
             ConnectedClients connected, RpcDispatcher payloads, LinkService links) {
         return Operation.of(
                 "Nodes",
-                new ClusterEndpoints(runtime, node.view, node.formation),
+                new ClusterEndpoints(runtime, node.view(), node.formation()),
                 new MaintenanceEndpoints(
-                        node.view,
-                        node.maintenance,
+                        node.view(),
+                        node.maintenance(),
                         payloads.redirects()::progress,
                         links.runners()::isRunning),
-                new RaftEndpoints(node.view, node.log.member().raft()),
-                new RaftStateEndpoints(runtime, node.view, services.catalog()),
+                new RaftEndpoints(node.view(), node.log().member().raft()),
+                new RaftStateEndpoints(runtime, node.view(), services.catalog()),
                 new LoaderEndpoints(connected),
                 new LogLevelEndpoints(LogLevels::set),
-                new BackupEndpoints(node.log.backups(), node.log.database(), runtime.tasks()));
+                new BackupEndpoints(node.log().backups(), node.log().database(), runtime.tasks()));
     }
 
     /**
@@ -308,11 +309,11 @@ public final class HttpApis {
         return new NodeHealth(
                 node::refusal,
                 this::refusedPart,
-                node.state::staleReason,
-                node.readiness::unreadyReason,
+                node.state()::staleReason,
+                node.readiness()::unreadyReason,
                 findings,
                 console.diagnosis::notSharing,
-                () -> node.view.recent().ownNode().address().toString());
+                () -> node.view().recent().ownNode().address().toString());
     }
 
     /**
@@ -320,11 +321,11 @@ public final class HttpApis {
      * the node has a database and exactly one of the two refuses.
      */
     private Optional<NodeHealth.Part> refusedPart() {
-        if (node.log.database().isEmpty() || node.readiness.removedReason().isPresent()) {
+        if (node.log().database().isEmpty() || node.readiness().removedReason().isPresent()) {
             return Optional.empty();
         }
-        boolean byDatabase = node.log.database().get().refusal().isPresent();
-        boolean byLog = node.log.member().refusal().get().or(node.view::refusal).isPresent();
+        boolean byDatabase = node.log().database().get().refusal().isPresent();
+        boolean byLog = node.log().member().refusal().get().or(node.view()::refusal).isPresent();
         return byDatabase == byLog
                 ? Optional.empty()
                 : Optional.of(byDatabase ? NodeHealth.Part.DATABASE : NodeHealth.Part.LOG);
@@ -336,7 +337,7 @@ public final class HttpApis {
     }
 
     Router mainRouter() {
-        String context = node.endpoints.context();
+        String context = node.endpoints().context();
         return Routers.of(operations.stream().map(one -> route(one, context)).toList(), context)
                 .with(node.refusals());
     }
@@ -358,18 +359,19 @@ public final class HttpApis {
         Route route =
                 guardReads(
                         operation, operation.route(context, authenticator.of(operation, context)));
-        route = console.dataAge.over(route, ApiErrors.of(operation.api()));
+        route = console.dataAge.over(route, ApiErrors.of(operation.api()).with(route.errorRules()));
         if (ofClients.contains(operation)) {
-            route = new RemovalGate(node.readiness).over(route);
+            route = new RemovalGate(node.readiness()).over(route);
         }
         if (operation.api() == Api.NAMING_V1) {
             route = new NamingGate(services.settings()).over(route);
         }
         if (LinearizableReads.isOfServices(operation.path())) {
-            return new LinearizableReads(node.log.services()::barrier, runtime.tasks()).over(route);
+            return new LinearizableReads(node.log().services()::barrier, runtime.tasks())
+                    .over(route);
         }
         return LinearizableReads.isOfConfigs(operation.path())
-                ? new LinearizableReads(node.log.configs()::barrier, runtime.tasks()).over(route)
+                ? new LinearizableReads(node.log().configs()::barrier, runtime.tasks()).over(route)
                 : route;
     }
 
@@ -385,9 +387,9 @@ public final class HttpApis {
     }
 
     private CatchUpStatus statusOf(String path) {
-        CatchUpStatus ofServices = node.state.naming().catchUpStatus();
+        CatchUpStatus ofServices = node.state().naming().catchUpStatus();
         if (OF_SUBJECTS.matcher(path).find()) {
-            Optional<MemberHealth> member = node.log.member().health();
+            Optional<MemberHealth> member = node.log().member().health();
             return CatchUpStatus.of(
                     ofServices::staleReason,
                     () ->
@@ -395,7 +397,9 @@ public final class HttpApis {
                                     .incompleteReason()
                                     .or(() -> member.flatMap(MemberHealth::outdatedReason)));
         }
-        return OF_SERVICES.matcher(path).find() ? ofServices : node.state.configs().catchUpStatus();
+        return OF_SERVICES.matcher(path).find()
+                ? ofServices
+                : node.state().configs().catchUpStatus();
     }
 
     public static boolean exposesMetrics(Settings settings) {
@@ -414,7 +418,7 @@ public final class HttpApis {
         return new ServerState(
                 version,
                 settings.of(SettingKeys.STANDALONE),
-                node.endpoints.httpPort(),
+                node.endpoints().httpPort(),
                 new ServerState.Login(
                         settings.of(SettingKeys.AUTH_CLIENTS),
                         Stream.of("oidc", "ldap")

@@ -34,35 +34,35 @@ final class Links {
 
     Links(NodeCore node, EventLoops loops) {
         this.node = node;
-        NodeRuntime runtime = node.runtime;
-        NodeServices services = node.services;
-        StateMachines state = node.state;
+        NodeRuntime runtime = node.runtime();
+        NodeServices services = node.services();
+        StateMachines state = node.state();
         // A standalone node has no cluster id. A random id is enough to recognize a link to the
         // node itself.
         String ownId = Long.toHexString(runtime.random().nextLong());
         var connector =
-                new RemoteConnector(runtime, loops, node.componentSettings.allowedNetworks());
-        node.buffers.add(connector.responses());
-        var log = new LinkLog(state.of(LinkState.SUBJECT), node.log.services());
+                new RemoteConnector(runtime, loops, node.componentSettings().allowedNetworks());
+        node.buffers().add(connector.responses());
+        var log = new LinkLog(state.of(LinkState.SUBJECT), node.log().services());
         var here =
                 new ThisSide(
                         runtime,
                         connector,
                         log,
-                        () -> node.view.now().cluster().orElse(ownId),
+                        () -> node.view().now().cluster().orElse(ownId),
                         state.naming(),
                         services.instances(),
                         state.configs(),
                         services.configs(),
                         services.namespaces(),
-                        node.encryption.keys()::fingerprint,
+                        node.encryption().keys()::fingerprint,
                         () -> state.of(AccessState.SUBJECT).view(),
                         new ThisSide.Logins(
-                                node.settings.of(SettingKeys.AUTH_CLIENTS),
-                                new AuthSettings(node.settings).usesSystem("ldap")),
-                        node.log.database().isPresent());
-        this.runners = new LinkRunners(here, node.view, node.findings);
-        Optional<PeerNetwork> peers = node.cluster.map(ClusterRuntime::network);
+                                node.settings().of(SettingKeys.AUTH_CLIENTS),
+                                new AuthSettings(node.settings()).usesSystem("ldap")),
+                        node.log().database().isPresent());
+        this.runners = new LinkRunners(here, node.view(), node.findings());
+        Optional<PeerNetwork> peers = node.cluster().map(ClusterRuntime::network);
         peers.ifPresent(all -> ForwardedLinkControl.serve(all, runners));
         this.service =
                 new LinkService(
@@ -70,7 +70,7 @@ final class Links {
                         node.writer("naming"),
                         runners,
                         id ->
-                                peers.isEmpty() || id.equals(node.view.now().self())
+                                peers.isEmpty() || id.equals(node.view().now().self())
                                         ? runners
                                         : new ForwardedLinkControl(peers.get(), id));
     }
@@ -81,10 +81,10 @@ final class Links {
      */
     void handOver() {
         if (runners.isRunning()
-                && node.maintenance.isPresent()
-                && node.view.now().findSuccessor().isPresent()) {
+                && node.maintenance().isPresent()
+                && node.view().now().findSuccessor().isPresent()) {
             try {
-                node.maintenance.get().drain();
+                node.maintenance().get().drain();
                 runners.awaitHandover(HANDOVER);
             } catch (FaultException _) {
                 // No other node can serve clients, so there is nobody to wait for.

@@ -38,16 +38,16 @@ final class LoginFeatures {
 
     LoginFeatures(NodeCore node, RpcDispatcher payloads) {
         this.node = node;
-        this.runtime = node.runtime;
-        this.accounts = node.services.accounts();
+        this.runtime = node.runtime();
+        this.accounts = node.services().accounts();
         this.payloads = payloads;
     }
 
     /** Starts the features, and returns their HTTP operations. */
     List<Operation> start() throws IOException, SettingException {
         node.onClose(timer::close);
-        var settings = new SignOnSettings(node.settings);
-        settings.findings().forEach(node.findings::report);
+        var settings = new SignOnSettings(node.settings());
+        settings.findings().forEach(node.findings()::report);
         Optional<ProviderLogins> signOn =
                 settings.isOn() ? Optional.of(startSignOn(settings)) : Optional.empty();
         watchAccounts(signOn);
@@ -61,7 +61,7 @@ final class LoginFeatures {
 
     private ProviderLogins startSignOn(SignOnSettings settings)
             throws IOException, SettingException {
-        var provider = new OidcProvider(runtime, settings.provider(), node.findings);
+        var provider = new OidcProvider(runtime, settings.provider(), node.findings());
         var logins =
                 new ProviderLogins(
                         runtime,
@@ -69,7 +69,7 @@ final class LoginFeatures {
                         settings.mapping(),
                         new ProviderAccounts(accounts.accountLog()),
                         accounts.sessions(),
-                        node.findings);
+                        node.findings());
         accounts.verifier().useProvider(logins);
         timer.startNow(runtime, PROVIDER_CHECKS, provider::check);
         return logins;
@@ -81,9 +81,9 @@ final class LoginFeatures {
      */
     @SuppressWarnings("ReferenceEquality") // An unchanged map is the same object.
     private void watchAccounts(Optional<ProviderLogins> signOn) {
-        var expiry = new TokenExpiryWatch(accounts.accountLog()::view, node.findings);
+        var expiry = new TokenExpiryWatch(accounts.accountLog()::view, node.findings());
         Runnable checkExpiry = () -> expiry.check(runtime.millis());
-        var machine = node.state.of(AccessState.SUBJECT);
+        var machine = node.state().of(AccessState.SUBJECT);
         machine.setListener(
                 (before, after) -> {
                     if (before.tokens() != after.tokens()) {
@@ -107,12 +107,12 @@ final class LoginFeatures {
         var here =
                 new LoginReportService.Local(
                         accounts.missingRights(),
-                        new AuthSettings(node.settings).clientLogins(),
+                        new AuthSettings(node.settings()).clientLogins(),
                         runtime.tasks());
         LoginReport.Peers peers =
-                node.cluster
+                node.cluster()
                         .map(cluster -> PeerLoginReports.open(cluster.network(), here::read))
                         .orElse((_, clears) -> here.read(clears));
-        return new LoginReportService(accounts.access(), node.view, here, peers);
+        return new LoginReportService(accounts.access(), node.view(), here, peers);
     }
 }

@@ -40,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -59,42 +60,43 @@ public final class NodeAssembly implements AutoCloseable {
     private final List<Operation> operations;
     private final List<String> payloadTypes;
 
-    private final PrometheusPage page;
     private final FirstAdmin firstAdmin;
 
     private NodeAssembly(NodeCore node) throws IOException, SettingException {
         this.node = node;
-        NodeServices services = node.services;
+        NodeServices services = node.services();
         var console = new WebConsole(node);
 
         // Create the client APIs. From here on, a failure must close the open sockets.
         EventLoops loops = EventLoops.standard();
         node.onClose(loops::close);
         try {
-            node.onClose(node.buffers.watch(node.runtime, node.findings)::close);
+            node.onClose(node.buffers().watch(node.runtime(), node.findings())::close);
             ClientServers servers = new ClientServers(node, loops);
             UdpSubscriptions udp = servers.openUdp();
             this.firstAdmin =
                     new FirstAdmin(
-                            node.runtime,
+                            node.runtime(),
                             services.accounts().accounts(),
-                            node.view,
+                            node.view(),
                             node::refusal,
-                            node.cluster);
+                            node.cluster());
             LockService locks = locks();
             RpcDispatcher payloads = servers.payloads(locks, udp.statistics());
             Webhooks webhooks = new Webhooks(node);
             Links links = new Links(node, loops);
             List<Operation> features = new ArrayList<>(new LoginFeatures(node, payloads).start());
-            Endpoints encryption = node.encryption.start(node, links.service::checkDecryption);
+            Endpoints encryption = node.encryption().start(node, links.service::checkDecryption);
             features.addAll(Operation.of("Encryption", encryption));
             features.addAll(Operation.of("Trends", new Trends(node, payloads).start()));
             LockFacts.Peers lockPeers =
-                    node.cluster
+                    node.cluster()
                             .map(cluster -> PeerLocks.open(cluster.network(), locks::facts))
                             .orElse((_, numbers) -> locks.facts(numbers));
-            features.addAll(Operation.of("Locks", new LockEndpoint(locks, node.view, lockPeers)));
+            features.addAll(Operation.of("Locks", new LockEndpoint(locks, node.view(), lockPeers)));
             features.addAll(Operation.of("Webhooks", webhooks.endpoints()));
+            // The page needs the HTTP server, so it is created later, but before the first request.
+            var metrics = new CompletableFuture<PrometheusPage>();
             HttpApis httpApis =
                     new HttpApis(
                             node,
@@ -103,24 +105,25 @@ public final class NodeAssembly implements AutoCloseable {
                             udp,
                             links.service,
                             features,
-                            this::metricsPage);
+                            () -> HttpResponse.of(200, PrometheusPage.TYPE, metrics.join().text()));
             this.operations = httpApis.operations();
             this.payloadTypes = payloads.supportedTypes();
-            TlsPorts tls = new TlsPorts(node.settings);
+            TlsPorts tls = new TlsPorts(node.settings());
             Optional<TlsPort> grpcTls = servers.openTls(tls.grpc(), TlsPort.Protocol.GRPC);
-            var certificate = node.components.operator().flatMap(OperatorAccess::certificate);
+            var certificate = node.components().operator().flatMap(OperatorAccess::certificate);
             Optional<TlsPort> httpTls =
                     servers.openTls(
                             tls.http().map(one -> one.with(certificate)), TlsPort.Protocol.HTTP);
             GrpcServer grpc = servers.grpc(grpcTls, payloads);
             HttpServer http = servers.http(httpApis.mainRouter());
             var stats = new NodeStats(node, udp, grpc, http, httpApis.health, links.runners);
-            this.page = new PrometheusPage(node.meters, stats);
+            var page = new PrometheusPage(node.meters(), stats);
+            metrics.complete(page);
             node.onClose(page::close);
 
             // Start the state machines first, then gRPC. Start HTTP last, because HTTP answers the
             // readiness probes, which must not succeed before the rest has started.
-            node.state.naming().start();
+            node.state().naming().start();
             startJobs(payloads);
             udp.start();
             locks.start();
@@ -130,14 +133,14 @@ public final class NodeAssembly implements AutoCloseable {
             node.onClose(links.runners::close);
             console.start();
             servers.start(grpc);
-            if (node.settings.of(SettingKeys.DNS_ENABLED)) {
+            if (node.settings().of(SettingKeys.DNS_ENABLED)) {
                 DnsListener.start(node, loops);
             }
             node.onClose(() -> http.drain(DRAIN));
-            http.start(node.ports.httpSocket(), ListenPorts.KEY, httpTls);
-            if (node.cluster.isPresent()) {
-                node.cluster.get().setServing(true);
-                node.onClose(() -> node.cluster.get().setServing(false));
+            http.start(node.ports().httpSocket(), ListenPorts.KEY, httpTls);
+            if (node.cluster().isPresent()) {
+                node.cluster().get().setServing(true);
+                node.onClose(() -> node.cluster().get().setServing(false));
                 payloads.redirects().start(http::setKeepsAlive);
                 node.onClose(payloads.redirects()::close);
             }
@@ -153,13 +156,13 @@ public final class NodeAssembly implements AutoCloseable {
 
     private LockService locks() {
         return new LockService(
-                node.runtime,
-                node.state.of(LockState.SUBJECT),
+                node.runtime(),
+                node.state().of(LockState.SUBJECT),
                 new LockService.Cluster(
-                        node.log.services(),
-                        () -> ledTerm(node.view.now()),
-                        () -> node.gate.refusal(FeatureLevel.LOCKS)),
-                node.componentSettings.leases());
+                        node.log().services(),
+                        () -> ledTerm(node.view().now()),
+                        () -> node.gate().refusal(FeatureLevel.LOCKS)),
+                node.componentSettings().leases());
     }
 
     /**
@@ -178,49 +181,49 @@ public final class NodeAssembly implements AutoCloseable {
 
     /** Starts the periodic jobs. In a cluster, most of them do their work only on the leader. */
     private void startJobs(SilentConnections connections) {
-        NodeRuntime runtime = node.runtime;
-        NodeServices services = node.services;
-        NamingStateMachine naming = node.state.naming();
-        BooleanSupplier leads = node.view::isLeading;
-        Prober sockets = new SocketProber(runtime, node.componentSettings.allowedNetworks());
+        NodeRuntime runtime = node.runtime();
+        NodeServices services = node.services();
+        NamingStateMachine naming = node.state().naming();
+        BooleanSupplier leads = node.view()::isLeading;
+        Prober sockets = new SocketProber(runtime, node.componentSettings().allowedNetworks());
         Prober counted =
                 (checker, ip, port, deadline) -> {
-                    node.meters.probes().record(checker.type());
+                    node.meters().probes().record(checker.type());
                     return sockets.probe(checker, ip, port, deadline);
                 };
         var checks =
                 new HealthCheckScheduler(
                         runtime,
                         naming::services,
-                        node.log.commands(),
+                        node.log().commands(),
                         counted,
                         leads,
-                        node.findings);
+                        node.findings());
         naming.observe(counted, connections);
         naming.setLastChecks(checks);
         checks.start(() -> naming.settings().healthChecks());
         new OverrideJob(
                         runtime,
                         naming,
-                        node.log.commands(),
-                        node.componentSettings.overrideRetention(),
-                        node.findings,
+                        node.log().commands(),
+                        node.componentSettings().overrideRetention(),
+                        node.findings(),
                         leads)
                 .start();
         new RetentionJob(
                         runtime,
                         services.configs(),
                         services.namespaces(),
-                        node.componentSettings.retention(),
+                        node.componentSettings().retention(),
                         leads)
                 .start();
         services.reviews().requests().publisher().start(leads);
-        services.reviews().watch(runtime, node.findings).forEach(one -> node.onClose(one::close));
+        services.reviews().watch(runtime, node.findings()).forEach(one -> node.onClose(one::close));
         services.memory().start(runtime);
     }
 
     public Readiness readiness() {
-        return node.readiness;
+        return node.readiness();
     }
 
     /**
@@ -238,11 +241,11 @@ public final class NodeAssembly implements AutoCloseable {
 
     /** Returns the actual HTTP port, even if the setting is 0 and the system chose the port. */
     public int httpPort() {
-        return node.endpoints.httpPort();
+        return node.endpoints().httpPort();
     }
 
     public int grpcPort() {
-        return node.endpoints.grpcPort();
+        return node.endpoints().grpcPort();
     }
 
     /** Returns all gRPC payload types of this node, in alphabetical order. */
@@ -255,7 +258,7 @@ public final class NodeAssembly implements AutoCloseable {
     }
 
     public AdvertisedEndpoints endpoints() {
-        return node.endpoints;
+        return node.endpoints();
     }
 
     /** Returns all HTTP operations of this node. */
@@ -270,9 +273,5 @@ public final class NodeAssembly implements AutoCloseable {
     @Override
     public void close() {
         node.close();
-    }
-
-    private HttpResponse metricsPage() {
-        return HttpResponse.of(200, PrometheusPage.TYPE, page.text());
     }
 }

@@ -55,30 +55,26 @@ import java.util.Optional;
  * application services, and the view of the cluster.
  */
 final class NodeCore {
-    final NodeRuntime runtime;
-    final Settings settings;
-    final ComponentSettings componentSettings;
-    final NodeComponents components;
-    final Findings findings;
-    final Optional<ClusterRuntime> cluster;
-    final ListenPorts ports;
-    final AdvertisedEndpoints endpoints;
-    final Meters meters;
-    final NodeBuffers buffers = new NodeBuffers();
-    final PushDispatcher dispatcher;
-    final StateMachines state;
-    final LevelGate gate;
-    final Encryption encryption;
-    final DurableLog log;
-    final NodeServices services;
-    final ClusterView view;
-    final FormationControl formation;
-
-    /** Says whether clients should use another node. */
-    final Readiness readiness;
-
-    /** The cluster operations, or empty on a standalone node. */
-    final Optional<Maintenance> maintenance;
+    private final NodeRuntime runtime;
+    private final Settings settings;
+    private final ComponentSettings componentSettings;
+    private final NodeComponents components;
+    private final Findings findings;
+    private final Optional<ClusterRuntime> cluster;
+    private final ListenPorts ports;
+    private final AdvertisedEndpoints endpoints;
+    private final Meters meters;
+    private final NodeBuffers buffers = new NodeBuffers();
+    private final PushDispatcher dispatcher;
+    private final StateMachines state;
+    private final LevelGate gate;
+    private final Encryption encryption;
+    private final DurableLog log;
+    private final NodeServices services;
+    private final ClusterView view;
+    private final FormationControl formation;
+    private final Readiness readiness;
+    private final Optional<Maintenance> maintenance;
 
     private final Deque<Runnable> closing = new ArrayDeque<>();
 
@@ -222,6 +218,88 @@ final class NodeCore {
         onClose(handler::close);
         state.refuseOutdatedReadsWhile(() -> handler.unreadyReason().isPresent());
         return Optional.of(handler);
+    }
+
+    NodeRuntime runtime() {
+        return runtime;
+    }
+
+    Settings settings() {
+        return settings;
+    }
+
+    ComponentSettings componentSettings() {
+        return componentSettings;
+    }
+
+    NodeComponents components() {
+        return components;
+    }
+
+    Findings findings() {
+        return findings;
+    }
+
+    Optional<ClusterRuntime> cluster() {
+        return cluster;
+    }
+
+    ListenPorts ports() {
+        return ports;
+    }
+
+    AdvertisedEndpoints endpoints() {
+        return endpoints;
+    }
+
+    Meters meters() {
+        return meters;
+    }
+
+    NodeBuffers buffers() {
+        return buffers;
+    }
+
+    PushDispatcher dispatcher() {
+        return dispatcher;
+    }
+
+    StateMachines state() {
+        return state;
+    }
+
+    LevelGate gate() {
+        return gate;
+    }
+
+    Encryption encryption() {
+        return encryption;
+    }
+
+    DurableLog log() {
+        return log;
+    }
+
+    NodeServices services() {
+        return services;
+    }
+
+    ClusterView view() {
+        return view;
+    }
+
+    FormationControl formation() {
+        return formation;
+    }
+
+    /** Says whether clients should use another node. */
+    Readiness readiness() {
+        return readiness;
+    }
+
+    /** Returns the cluster operations, or empty on a standalone node. */
+    Optional<Maintenance> maintenance() {
+        return maintenance;
     }
 
     /** Returns why durable writes are currently refused, or empty if they are accepted. */

@@ -32,8 +32,8 @@ record NodeStats(
     /** Collects the gauges. Blocks for up to a few seconds while it waits for the event loops. */
     @Override
     public NodeGauges get() {
-        NodeServices services = node.services;
-        ConfigStateMachine configs = node.state.configs();
+        NodeServices services = node.services();
+        ConfigStateMachine configs = node.state().configs();
         CompletionStage<Integer> subscriptions = services.subscriptions().subscriptionCount();
         CompletionStage<Integer> addresses = services.instances().heartbeatClients();
         ServiceCatalogService.Counts registered = services.catalog().counts();
@@ -45,22 +45,22 @@ record NodeStats(
                         pushes.subscriptions(),
                         valueOrNaN(addresses),
                         services.instances().connectionCount(),
-                        node.state.naming().unconfirmed().list().size()),
+                        node.state().naming().unconfirmed().list().size()),
                 new NodeGauges.Config(configs.configs().size(), http.parked(), configs.revision()),
                 grpc.connections(),
-                node.view.now(),
+                node.view().now(),
                 memory(),
                 health.isWritable(),
-                node.findings.now().stream().map(Finding::name).toList(),
+                node.findings().now().stream().map(Finding::name).toList(),
                 links.statuses());
     }
 
     private List<NodeGauges.Memory> memory() {
         List<NodeGauges.Memory> all = new ArrayList<>();
-        for (MemoryGauge gauge : node.services.memory().gauges()) {
+        for (MemoryGauge gauge : node.services().memory().gauges()) {
             all.add(new NodeGauges.Memory(gauge.name(), gauge.used(), gauge.limit()));
         }
-        all.addAll(node.buffers.gauges());
+        all.addAll(node.buffers().gauges());
         all.add(new NodeGauges.Memory("grpc-responses", grpc.unreadBytes(), grpc.unreadMaxBytes()));
         return all;
     }

@@ -30,7 +30,7 @@ record Trends(NodeCore node, RpcDispatcher grpc) {
 
     /** Starts to record, and returns the endpoints. */
     Endpoints start() {
-        NodeRuntime runtime = node.runtime;
+        NodeRuntime runtime = node.runtime();
         var losses = new InstanceLosses();
         TrendRecorder recorder = new TrendRecorder(() -> measure(losses));
         runtime.every(INTERVAL, runtime.tasks(), recorder::record);
@@ -38,14 +38,14 @@ record Trends(NodeCore node, RpcDispatcher grpc) {
                 first ->
                         CompletableFuture.supplyAsync(() -> recorder.since(first), runtime.tasks());
         TrendSample.Peers peers =
-                node.cluster
+                node.cluster()
                         .map(cluster -> PeerTrends.open(cluster.network(), here))
                         .orElse((_, first) -> here.apply(first));
         var service =
                 new TrendService(
-                        node.services.accounts().access(),
-                        node.view,
-                        node.state.configs(),
+                        node.services().accounts().access(),
+                        node.view(),
+                        node.state().configs(),
                         recorder,
                         peers,
                         losses);
@@ -55,15 +55,15 @@ record Trends(NodeCore node, RpcDispatcher grpc) {
     /** Reads the meters. The same scan of the instances also updates the losses. */
     private TrendSample measure(InstanceLosses losses) {
         Map<ServiceName, Long> usable = new HashMap<>();
-        for (EncodedValue<ServiceView> service : node.state.naming().services()) {
+        for (EncodedValue<ServiceView> service : node.state().naming().services()) {
             usable.put(service.value().name(), service.value().callableCount());
         }
-        long millis = node.runtime.millis();
+        long millis = node.runtime().millis();
         losses.record(usable, millis);
-        Meters meters = node.meters;
+        Meters meters = node.meters();
         return new TrendSample(
                 TrendSample.minuteOf(millis),
-                node.view
+                node.view()
                         .now()
                         .ownNode()
                         .status()
@@ -73,7 +73,7 @@ record Trends(NodeCore node, RpcDispatcher grpc) {
                 usable.values().stream().mapToLong(Long::longValue).sum(),
                 grpc.connections().size(),
                 new TrendSample.Activity(
-                        TimeUnit.NANOSECONDS.toMillis(node.runtime.nanos()),
+                        TimeUnit.NANOSECONDS.toMillis(node.runtime().nanos()),
                         meters.requests().count(),
                         meters.push().arrived(),
                         meters.push().missing().sum()));

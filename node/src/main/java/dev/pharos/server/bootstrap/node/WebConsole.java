@@ -108,30 +108,30 @@ final class WebConsole {
 
     WebConsole(NodeCore node) {
         this.node = node;
-        NodeRuntime runtime = node.runtime;
+        NodeRuntime runtime = node.runtime();
         diagnosis =
-                node.cluster
+                node.cluster()
                         .map(ClusterRuntime::diagnosis)
-                        .orElseGet(() -> ClusterDiagnosis.of(node.findings::now));
-        InstanceRecords here = node.state.naming();
-        UnconfirmedInstances unconfirmed = node.state.naming().unconfirmed();
+                        .orElseGet(() -> ClusterDiagnosis.of(node.findings()::now));
+        InstanceRecords here = node.state().naming();
+        UnconfirmedInstances unconfirmed = node.state().naming().unconfirmed();
         Function<NodeId, InstanceRecords> peers =
-                node.cluster
+                node.cluster()
                         .map(
                                 cluster ->
                                         PeerInstanceRecords.open(
                                                 runtime, cluster.network(), here, unconfirmed))
                         .orElse(_ -> here);
-        addresses = new NodeAddresses(runtime, node.view);
+        addresses = new NodeAddresses(runtime, node.view());
         history =
                 new ServiceHistoryService(
-                        node.services.accounts().access(), node.view, addresses, here, peers);
+                        node.services().accounts().access(), node.view(), addresses, here, peers);
         dataAge =
                 new DataAge(
-                        node.log.member().health().map(MemberHealth::freshness),
-                        node.log.tables().map(DurableLog.Tables::freshness),
+                        node.log().member().health().map(MemberHealth::freshness),
+                        node.log().tables().map(DurableLog.Tables::freshness),
                         this::refusals);
-        PushMeter meter = node.meters.push();
+        PushMeter meter = node.meters().push();
         pushes =
                 new PushHistory(
                         runtime,
@@ -141,11 +141,14 @@ final class WebConsole {
                         runtime,
                         Map.of(
                                 "services",
-                                () -> List.of(node.dispatcher.serviceChanges(), unconfirmed.list()),
+                                () ->
+                                        List.of(
+                                                node.dispatcher().serviceChanges(),
+                                                unconfirmed.list()),
                                 "configs",
-                                node.state.configs()::revision,
+                                node.state().configs()::revision,
                                 "requests",
-                                node.state.of(ReviewState.SUBJECT)::view,
+                                node.state().of(ReviewState.SUBJECT)::view,
                                 "cluster",
                                 this::clusterState));
     }
@@ -156,20 +159,20 @@ final class WebConsole {
         addresses.start();
         var names =
                 new NamespaceNameCheck(
-                        node.runtime,
-                        node.state.configs()::namespaces,
-                        node.state.naming(),
-                        node.dispatcher,
+                        node.runtime(),
+                        node.state().configs()::namespaces,
+                        node.state().naming(),
+                        node.dispatcher(),
                         List.of(
-                                node.services.configs().reads(),
-                                node.services.instances().reads()));
-        node.onClose(names.start(node.findings)::close);
+                                node.services().configs().reads(),
+                                node.services().instances().reads()));
+        node.onClose(names.start(node.findings())::close);
         var unconfirmed =
                 new UnconfirmedCheck(
-                        node.runtime,
-                        node.state.naming().unconfirmed(),
+                        node.runtime(),
+                        node.state().naming().unconfirmed(),
                         SettingKeys.UNCONFIRMED_MAX.name());
-        node.onClose(unconfirmed.start(node.findings)::close);
+        node.onClose(unconfirmed.start(node.findings())::close);
     }
 
     /** Creates the directory of all nodes' clients from the connections of this node. */
@@ -178,28 +181,29 @@ final class WebConsole {
                 () ->
                         List.of(
                                 OwnResources.now(
-                                        node.address(), node.components.ephemeralSnapshot()));
-        var here = new LocalClients(node.dispatcher, connections, resources, pushes::samples);
-        return node.cluster.isEmpty()
+                                        node.address(), node.components().ephemeralSnapshot()));
+        var here = new LocalClients(node.dispatcher(), connections, resources, pushes::samples);
+        return node.cluster().isEmpty()
                 ? here
-                : ClusterClients.open(here, node.cluster.get().network(), node.view);
+                : ClusterClients.open(here, node.cluster().get().network(), node.view());
     }
 
     /** Creates the console endpoints that Nacos does not have. */
     List<Operation> operations(ClientDirectory clients, ConfigTransfers transfers) {
-        NodeServices services = node.services;
+        NodeServices services = node.services();
         AccessControl access = services.accounts().access();
-        NamingStateMachine naming = node.state.naming();
-        ConfigStateMachine configs = node.state.configs();
-        AllowedNetworks allowed = node.componentSettings.allowedNetworks();
+        NamingStateMachine naming = node.state().naming();
+        ConfigStateMachine configs = node.state().configs();
+        AllowedNetworks allowed = node.componentSettings().allowedNetworks();
         var checks =
-                new InstanceCheckService(naming, new SocketProber(node.runtime, allowed), allowed);
+                new InstanceCheckService(
+                        naming, new SocketProber(node.runtime(), allowed), allowed);
         return Operation.of(
                 "Web console",
                 new OverviewEndpoints(
                         new ReadableCounts(naming, configs, access),
                         dataAge,
-                        node.view,
+                        node.view(),
                         this::refusals,
                         clients,
                         diagnosis,
@@ -221,14 +225,14 @@ final class WebConsole {
                         new TextSearchService(services.namespaces(), configs, access)),
                 new DependencyEndpoint(
                         new DependencyService(access, clients, services.instances())),
-                new ImportEndpoint(transfers, node.runtime.tasks()),
+                new ImportEndpoint(transfers, node.runtime().tasks()),
                 new ClientSearch(clients, services.instances()));
     }
 
     private UnconfirmedService unconfirmedService() {
-        UnconfirmedInstances here = node.state.naming().unconfirmed();
+        UnconfirmedInstances here = node.state().naming().unconfirmed();
         UnconfirmedRemoval.Peers peers =
-                node.cluster
+                node.cluster()
                         .<UnconfirmedRemoval.Peers>map(
                                 cluster -> new PeerUnconfirmed(cluster.network()))
                         .orElse(
@@ -236,20 +240,20 @@ final class WebConsole {
                                         here.remove(service)
                                                 .thenApply(UnconfirmedRemoval.Done::of));
         return new UnconfirmedService(
-                node.runtime, node.services.catalog().writer(), node.view, here, peers);
+                node.runtime(), node.services().catalog().writer(), node.view(), here, peers);
     }
 
     private WriteRefusals refusals() {
         return new WriteRefusals(
-                node.log.database().flatMap(DatabaseControl::refusal),
-                node.log.refusal().get(),
-                node.view.refusal(),
-                node.log.database().isPresent());
+                node.log().database().flatMap(DatabaseControl::refusal),
+                node.log().refusal().get(),
+                node.view().refusal(),
+                node.log().database().isPresent());
     }
 
     private ClusterState clusterState() {
         return new ClusterState(
-                node.view.now().nodes().stream().map(NodeState::of).toList(),
+                node.view().now().nodes().stream().map(NodeState::of).toList(),
                 refusals().changes(),
                 diagnosis.shownTo(_ -> true),
                 dataAge.withoutLeader().isPresent(),

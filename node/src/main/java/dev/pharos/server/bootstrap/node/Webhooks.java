@@ -47,19 +47,22 @@ final class Webhooks {
         this.node = node;
         this.log =
                 new WebhookLog(
-                        node.runtime, node.state.of(WebhookState.SUBJECT), node.log.services());
-        var networks = AllowedNetworks.parse(node.settings.of(SettingKeys.WEBHOOK_NETWORKS));
-        this.sender = new HttpWebhookSender(node.runtime, networks, TIMEOUT, links());
-        this.requests = new RequestEvents(log, node.state.of(ReviewState.SUBJECT)::view, node.gate);
-        this.startMillis = node.runtime.steadyMillis();
+                        node.runtime(),
+                        node.state().of(WebhookState.SUBJECT),
+                        node.log().services());
+        var networks = AllowedNetworks.parse(node.settings().of(SettingKeys.WEBHOOK_NETWORKS));
+        this.sender = new HttpWebhookSender(node.runtime(), networks, TIMEOUT, links());
+        this.requests =
+                new RequestEvents(log, node.state().of(ReviewState.SUBJECT)::view, node.gate());
+        this.startMillis = node.runtime().steadyMillis();
     }
 
     private ConsoleLinks links() {
-        String given = node.settings.of(SettingKeys.WEBHOOK_CONSOLE_URL);
+        String given = node.settings().of(SettingKeys.WEBHOOK_CONSOLE_URL);
         if (!given.isEmpty()) {
             return given.equals(SettingKeys.NO_LINKS) ? ConsoleLinks.NONE : new ConsoleLinks(given);
         }
-        return new ConsoleLinks(node.endpoints.url(node.settings, node.endpoints.host()));
+        return new ConsoleLinks(node.endpoints().url(node.settings(), node.endpoints().host()));
     }
 
     Endpoints endpoints() {
@@ -67,15 +70,15 @@ final class Webhooks {
                 new WebhookService(
                         log,
                         node.writer("config"),
-                        node.services.accounts().access().audit(),
-                        node.state.configs(),
-                        node.services.namespaces()::requireKnown,
+                        node.services().accounts().access().audit(),
+                        node.state().configs(),
+                        node.services().namespaces()::requireKnown,
                         sender,
                         requests));
     }
 
     void start() {
-        timer.start(node.runtime, INTERVAL, node.runtime.tasks(), this::isInUse, this::tick);
+        timer.start(node.runtime(), INTERVAL, node.runtime().tasks(), this::isInUse, this::tick);
         node.onClose(timer::close);
     }
 
@@ -92,21 +95,22 @@ final class Webhooks {
     }
 
     private Runnable assemble() {
-        Settings settings = node.settings;
-        StateMachines state = node.state;
+        Settings settings = node.settings();
+        StateMachines state = node.state();
         // The leader sends the webhook events, but only after it has caught up. A leader that is
         // still replaying its Raft log would send old events again.
         BooleanSupplier leads =
-                () -> !timer.isClosed() && node.view.isLeading() && state.staleReason().isEmpty();
-        var dispatcher = new WebhookDispatcher(log, sender, leads, node.findings);
-        var configs = new ConfigEvents(log, state.configs(), node.log.configs()::barrier);
+                () -> !timer.isClosed() && node.view().isLeading() && state.staleReason().isEmpty();
+        var dispatcher = new WebhookDispatcher(log, sender, leads, node.findings());
+        var configs = new ConfigEvents(log, state.configs(), node.log().configs()::barrier);
         var delays =
                 new ServiceEvents.Delays(
                         settings.of(SettingKeys.WEBHOOK_SERVICE_DELAY),
                         settings.of(SettingKeys.RESTART_GRACE),
                         settings.of(SettingKeys.AWAY_GRACE));
-        var outages = new ServiceEvents(log, state.naming(), node.view, delays, startMillis);
-        var findings = new FindingEvents(log, node.findings, node.view, dispatcher::sendDirectly);
+        var outages = new ServiceEvents(log, state.naming(), node.view(), delays, startMillis);
+        var findings =
+                new FindingEvents(log, node.findings(), node.view(), dispatcher::sendDirectly);
         List<Runnable> ofAll = List.of(outages::check, findings::check);
         List<Runnable> ofLeader =
                 Stream.concat(ofAll.stream(), Stream.<Runnable>of(configs::check, requests::check))

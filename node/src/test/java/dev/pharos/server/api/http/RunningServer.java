@@ -230,10 +230,11 @@ final class RunningServer implements AutoCloseable {
     }
 
     private static Route route(String method, String path, Route.Handler handler) {
-        return new Route(method, path, Route.Mode.NON_BLOCKING, Authenticator.NONE, handler);
+        return new Route(
+                method, path, Route.Mode.NON_BLOCKING, Authenticator.NONE, Set.of(), handler);
     }
 
     private static Route route(Route.Mode mode, String method, String path, Route.Handler handler) {
-        return new Route(method, path, mode, Authenticator.NONE, handler);
+        return new Route(method, path, mode, Authenticator.NONE, Set.of(), handler);
     }
 }
