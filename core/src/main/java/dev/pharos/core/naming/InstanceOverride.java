@@ -1,6 +1,7 @@
 package dev.pharos.core.naming;
 
 import dev.pharos.core.memory.MemorySize;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -37,6 +38,14 @@ public record InstanceOverride(
      * @param shortLivedMillis replaces {@code idleMillis} for short-lived overrides
      */
     public record Retention(long idleMillis, long graceMillis, int idleMax, long shortLivedMillis) {
+        /** The grace is long enough for missing instances to register again after a start. */
+        public static final Retention STANDARD =
+                new Retention(
+                        Duration.ofDays(30).toMillis(),
+                        Duration.ofMinutes(15).toMillis(),
+                        1000,
+                        Duration.ofMinutes(1).toMillis());
+
         long millisFor(InstanceOverride override, boolean isSurplus) {
             if (!override.disables()) {
                 return graceMillis;

@@ -48,7 +48,7 @@ public record SettingKey<T>(
         }
     }
 
-    private enum Unit {
+    enum Unit {
         ms(1),
         s(1000),
         m(60_000),
@@ -84,16 +84,24 @@ public record SettingKey<T>(
     /** Creates a duration setting. A value without a unit gets the unit of the default value. */
     static SettingKey<Duration> duration(String name, String standard, String range) {
         Unit unit = Unit.valueOf(standard.replaceAll("\\d", ""));
+        return duration(name, parseDuration(standard, unit), unit, range);
+    }
+
+    /** Creates a duration setting. A value without a unit gets the given unit. */
+    static SettingKey<Duration> duration(String name, Duration standard, Unit unit, String range) {
         Function<String, Duration> parser = text -> parseDuration(text, unit);
         Phrase bound = new Phrase("{min}..{max}; default unit: {unit}");
-        return ranged(
-                name, parser.apply(standard), range, parser, SettingKey::showDuration, bound, unit);
+        return ranged(name, standard, range, parser, SettingKey::showDuration, bound, unit);
     }
 
     /** Creates a setting for a size such as {@code 10MB}. A number without a unit means bytes. */
     static SettingKey<Long> size(String name, String standard, String range) {
+        return size(name, parseSize(plain(standard)), range);
+    }
+
+    static SettingKey<Long> size(String name, long bytes, String range) {
         Phrase bound = new Phrase("{min}..{max}; default unit: bytes");
-        long bytes = parseSize(plain(standard));
+
         return ranged(name, bytes, range, SettingKey::parseSize, SettingKey::showSize, bound, "");
     }
 

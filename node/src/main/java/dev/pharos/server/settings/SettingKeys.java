@@ -2,10 +2,22 @@ package dev.pharos.server.settings;
 
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.core.naming.InstanceOverride;
+import dev.pharos.server.api.grpc.GrpcLimits;
+import dev.pharos.server.api.http.HttpLimits;
+import dev.pharos.server.cluster.raft.RaftSettings;
+import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
+import dev.pharos.server.cluster.replication.ReplicationSettings;
+import dev.pharos.server.push.PushSettings;
+import dev.pharos.server.service.lock.LockService;
+import dev.pharos.server.service.naming.PatternSubscriptionService;
+import dev.pharos.server.service.retention.RetentionJob;
 import dev.pharos.server.settings.SettingGroup.Declaration;
 import dev.pharos.server.settings.SettingKey.Text;
 import dev.pharos.server.settings.SettingKey.Trait;
+import dev.pharos.server.settings.SettingKey.Unit;
 import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.server.state.StateSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -546,7 +558,8 @@ public final class SettingKeys {
     private static final SettingGroup SERVICES = new SettingGroup("Services and instances");
     public static final SettingKey<Boolean> EXPIRE_INSTANCE =
             SERVICES.equal(
-                    SettingKey.flag("nacos.naming.expireInstance", true),
+                    SettingKey.flag(
+                            "nacos.naming.expireInstance", StateSettings.STANDARD.removesExpired()),
                     "Removes ephemeral instances whose heartbeats have stopped. If false,"
                             + " such instances are only marked as unhealthy.");
     public static final SettingKey<Boolean> EMPTY_SERVICE_CLEAN =
@@ -558,7 +571,8 @@ public final class SettingKeys {
             SERVICES.equal(
                     SettingKey.duration(
                             "nacos.naming.clean.empty-service.expired-time",
-                            "60000ms",
+                            StateSettings.STANDARD.emptyServiceExpiry(),
+                            Unit.ms,
                             "1s..36500d"),
                     "How long a service may have no instances before it is removed.");
     public static final SettingKey<String> ALLOWED_NETWORKS =
@@ -580,7 +594,10 @@ public final class SettingKeys {
                             + " counting both keys and values.");
     public static final SettingKey<Integer> NAMING_QUEUE_MAX =
             SERVICES.free(
-                    SettingKey.integer("pharos.registry.waiting-max", 1 << 16, "1024..16777216"),
+                    SettingKey.integer(
+                            "pharos.registry.waiting-max",
+                            StateSettings.STANDARD.queueCapacity(),
+                            "1024..16777216"),
                     "The maximum number of queued changes to ephemeral instances. Further changes"
                             + " are refused as busy.");
     public static final SettingKey<Long> NAMING_MEMORY =
@@ -600,19 +617,30 @@ public final class SettingKeys {
     public static final SettingKey<Duration> HEARTBEAT_CHECK_INTERVAL =
             SERVICES.free(
                     SettingKey.duration(
-                            "pharos.registry.expiry-check-interval", "1s", "100ms..30s"),
+                            "pharos.registry.expiry-check-interval",
+                            StateSettings.STANDARD.sweepInterval(),
+                            Unit.s,
+                            "100ms..30s"),
                     "How often the node checks for instances whose heartbeats have stopped.",
                     "pharos.registry.sweep");
     public static final SettingKey<Duration> RESTART_GRACE =
             SERVICES.free(
-                    SettingKey.duration("pharos.registry.restart-grace", "30s", "1s..1h"),
+                    SettingKey.duration(
+                            "pharos.registry.restart-grace",
+                            StateSettings.STANDARD.grace(),
+                            Unit.s,
+                            "1s..1h"),
                     "How long instances stay visible after a restart of the node, so that their"
                             + " clients have time to reconnect. If clients are still reconnecting"
                             + " at the end of this time, the node waits longer, up to ten times"
                             + " this value.");
     public static final SettingKey<Duration> AWAY_GRACE =
             SERVICES.equal(
-                    SettingKey.duration("pharos.registry.failover-grace", "30s", "1s..1h"),
+                    SettingKey.duration(
+                            "pharos.registry.failover-grace",
+                            ReplicationSettings.STANDARD.grace(),
+                            Unit.s,
+                            "1s..1h"),
                     "When a node fails, the instances of its gRPC clients stay visible for this"
                             + " long, so that the clients can fail over to another node. The time"
                             + " is counted from the last message that the failed node sent. That"
@@ -622,13 +650,21 @@ public final class SettingKeys {
                     "pharos.registry.away-grace");
     public static final SettingKey<Duration> UNCONFIRMED_MAX =
             SERVICES.equal(
-                    SettingKey.duration("pharos.registry.unconfirmed-max", "5m", "0s..1d"),
+                    SettingKey.duration(
+                            "pharos.registry.unconfirmed-max",
+                            StateSettings.STANDARD.unconfirmedMax(),
+                            Unit.m,
+                            "0s..1d"),
                     "The longest time that an instance stays listed beyond its usual timeout, if a"
                             + " fault of a node, a proxy or the network may have cut off its"
                             + " client. 0 turns this protection off.");
     public static final SettingKey<Duration> INITIAL_STATE_TIMEOUT =
             SERVICES.free(
-                    SettingKey.duration("pharos.registry.initial-sync-timeout", "2s", "0s..1m"),
+                    SettingKey.duration(
+                            "pharos.registry.initial-sync-timeout",
+                            ReplicationSettings.STANDARD.initialStateTimeout(),
+                            Unit.s,
+                            "0s..1m"),
                     "How long a starting node waits to receive the ephemeral instances from the"
                             + " other nodes. After this timeout, it starts to serve clients"
                             + " anyway.",
@@ -637,14 +673,20 @@ public final class SettingKeys {
             SERVICES.equal(
                     SettingKey.duration(
                             "nacos.naming.clean.expired-metadata.expired-time",
-                            "60000ms",
+                            Duration.ofMillis(
+                                    InstanceOverride.Retention.STANDARD.shortLivedMillis()),
+                            Unit.ms,
                             "0s..36500d"),
                     "How long the node remembers that an instance was disabled through Nacos' API."
                             + " The time starts when the instance is deregistered. If you set"
                             + " pharos.registry.override-retention, that setting applies instead.");
     public static final SettingKey<Duration> OVERRIDE_RETENTION =
             SERVICES.equal(
-                    SettingKey.duration("pharos.registry.override-retention", "30d", "1h..36500d"),
+                    SettingKey.duration(
+                            "pharos.registry.override-retention",
+                            Duration.ofMillis(InstanceOverride.Retention.STANDARD.idleMillis()),
+                            Unit.d,
+                            "1h..36500d"),
                     "How long the node remembers that an operator has disabled an instance with"
                             + " the console or the command line. If you set this value, it also"
                             + " applies to instances that were disabled through Nacos' API. The"
@@ -656,7 +698,10 @@ public final class SettingKeys {
                     "pharos.registry.amendment-retention");
     public static final SettingKey<Integer> UNUSED_OVERRIDES_MAX =
             SERVICES.equal(
-                    SettingKey.integer("pharos.registry.unused-overrides-max", 1000, "0..20000"),
+                    SettingKey.integer(
+                            "pharos.registry.unused-overrides-max",
+                            InstanceOverride.Retention.STANDARD.idleMax(),
+                            "0..20000"),
                     "The maximum number of deregistered instances per service for which the node"
                             + " remembers an operator's changes (weight, enabled state and"
                             + " metadata). Above this limit, the node first forgets the instance"
@@ -701,31 +746,51 @@ public final class SettingKeys {
     private static final SettingGroup PUSH = new SettingGroup("Push");
     public static final SettingKey<Duration> PUSH_WINDOW_MIN =
             PUSH.free(
-                    SettingKey.duration("pharos.push.window-min", "5ms", "1ms..10s"),
+                    SettingKey.duration(
+                            "pharos.push.window-min",
+                            PushSettings.STANDARD.windowMin(),
+                            Unit.ms,
+                            "1ms..10s"),
                     "How long the node waits before it pushes a change of a service. Further"
                             + " changes within this window are sent in the same push.");
     public static final SettingKey<Duration> PUSH_WINDOW_MAX =
             PUSH.free(
-                    SettingKey.duration("pharos.push.window-max", "500ms", "1ms..60s"),
+                    SettingKey.duration(
+                            "pharos.push.window-max",
+                            PushSettings.STANDARD.windowMax(),
+                            Unit.ms,
+                            "1ms..60s"),
                     "The longest wait before a change is pushed. While a service keeps changing,"
                             + " the wait doubles from pharos.push.window-min up to this value.");
     public static final SettingKey<Duration> PUSH_RETRY_MIN =
             PUSH.free(
-                    SettingKey.duration("pharos.push.retry-min", "1s", "10ms..60s"),
+                    SettingKey.duration(
+                            "pharos.push.retry-min",
+                            PushSettings.STANDARD.retryMin(),
+                            Unit.s,
+                            "10ms..60s"),
                     "How long the node waits before it retries an unacknowledged push. The wait"
                             + " doubles with each retry. A retry always sends the current data.");
     public static final SettingKey<Duration> PUSH_RETRY_MAX =
             PUSH.free(
-                    SettingKey.duration("pharos.push.retry-max", "60s", "100ms..1h"),
+                    SettingKey.duration(
+                            "pharos.push.retry-max",
+                            PushSettings.STANDARD.retryMax(),
+                            Unit.s,
+                            "100ms..1h"),
                     "The longest wait between two retries of an unacknowledged push.");
     public static final SettingKey<Integer> PUSH_QUEUE_MAX =
             PUSH.free(
-                    SettingKey.integer("pharos.push.waiting-max", 1 << 17, "1024..16777216"),
+                    SettingKey.integer(
+                            "pharos.push.waiting-max",
+                            PushSettings.STANDARD.queueCapacity(),
+                            "1024..16777216"),
                     "The maximum length of the push queue. This queue holds the changes and new"
                             + " subscriptions that the node has not processed yet.");
     public static final SettingKey<Long> PUSH_MEMORY =
             PUSH.free(
-                    SettingKey.memory("pharos.push.memory-max", 5),
+                    SettingKey.memory(
+                            PushSettings.STANDARD.memory().key(), PushSettings.HEAP_DIVISOR),
                     "The memory limit for the subscriptions, listeners and long polls of all"
                             + " clients. When the limit is reached, new subscriptions, listeners"
                             + " and long polls are refused. 0 means %s of the heap. The node lowers"
@@ -735,28 +800,32 @@ public final class SettingKeys {
     public static final SettingKey<Integer> SERVICE_PATTERNS_MAX =
             PUSH.equal(
                     SettingKey.integer(
-                            "nacos.naming.fuzzy.watch.max.pattern.count", 20, "1..100000"),
+                            "nacos.naming.fuzzy.watch.max.pattern.count",
+                            PatternSubscriptionService.Limits.STANDARD.patterns(),
+                            "1..100000"),
                     "The maximum number of fuzzy watch patterns for services on one node,"
                             + " counted over all its clients.");
     public static final SettingKey<Integer> SERVICE_MATCHES_MAX =
             PUSH.equal(
                     SettingKey.integer(
                             "nacos.naming.fuzzy.watch.max.pattern.match.service.count",
-                            500,
+                            PatternSubscriptionService.Limits.STANDARD.names(),
                             "1..100000"),
                     "The maximum number of matching services that a client receives for one"
                             + " fuzzy watch pattern.");
     public static final SettingKey<Integer> CONFIG_PATTERNS_MAX =
             PUSH.equal(
                     SettingKey.integer(
-                            "nacos.config.fuzzy.watch.max.pattern.count", 20, "1..100000"),
+                            "nacos.config.fuzzy.watch.max.pattern.count",
+                            PatternSubscriptionService.Limits.STANDARD.patterns(),
+                            "1..100000"),
                     "The maximum number of fuzzy watch patterns for configurations on one"
                             + " node, counted over all its clients.");
     public static final SettingKey<Integer> CONFIG_MATCHES_MAX =
             PUSH.equal(
                     SettingKey.integer(
                             "nacos.config.fuzzy.watch.max.pattern.match.config.count",
-                            500,
+                            PatternSubscriptionService.Limits.STANDARD.names(),
                             "1..100000"),
                     "The maximum number of matching configurations that a client receives"
                             + " for one fuzzy watch pattern.");
@@ -771,11 +840,18 @@ public final class SettingKeys {
                             + " at least 10MB.");
     public static final SettingKey<Duration> HISTORY_RETENTION =
             CONFIGURATIONS.equal(
-                    SettingKey.duration("nacos.config.retention.days", "30d", "1d..36500d"),
+                    SettingKey.duration(
+                            "nacos.config.retention.days",
+                            RetentionJob.Retention.STANDARD.history(),
+                            Unit.d,
+                            "1d..36500d"),
                     "How long the history of configurations is kept.");
     public static final SettingKey<Integer> HISTORY_VERSIONS =
             CONFIGURATIONS.equal(
-                    SettingKey.integer("pharos.config.history-versions", 100, "1..256"),
+                    SettingKey.integer(
+                            "pharos.config.history-versions",
+                            RetentionJob.Retention.STANDARD.versions(),
+                            "1..256"),
                     "The maximum number of history entries for one configuration. Every ten"
                             + " minutes, the oldest entries above this limit are removed.");
     public static final SettingKey<Long> CONFIG_MEMORY =
@@ -808,13 +884,21 @@ public final class SettingKeys {
     private static final SettingGroup LOCKS = new SettingGroup("Locks");
     public static final SettingKey<Duration> LOCK_LEASE =
             LOCKS.equal(
-                    SettingKey.duration("nacos.lock.default_expire_time", "30000ms", "1s..1d"),
+                    SettingKey.duration(
+                            "nacos.lock.default_expire_time",
+                            LockService.Leases.STANDARD.standard(),
+                            Unit.ms,
+                            "1s..1d"),
                     "The default lease time of a lock, used if the client does not specify a time."
                             + " It must be well above 10 s, because Nacos 3.3 clients renew their"
                             + " leases every 10 s.");
     public static final SettingKey<Duration> LOCK_LEASE_MAX =
             LOCKS.equal(
-                    SettingKey.duration("nacos.lock.max_expire_time", "1800000ms", "1s..1d"),
+                    SettingKey.duration(
+                            "nacos.lock.max_expire_time",
+                            LockService.Leases.STANDARD.max(),
+                            Unit.ms,
+                            "1s..1d"),
                     "The maximum lease time of a lock.");
 
     private static final SettingGroup WEBHOOKS = new SettingGroup("Webhooks");
@@ -822,8 +906,7 @@ public final class SettingKeys {
             WEBHOOKS.guard(
                     SettingKey.text(
                             "pharos.webhooks.allowed-networks",
-                            AllowedNetworks.STANDARD
-                                    + ",!127.0.0.0/8,!::1,!100.100.100.200,!fd00:ec2::254",
+                            AllowedNetworks.FOR_WEBHOOKS,
                             NETWORKS),
                     "The networks to which the node may send webhooks, in the same format"
                             + " as pharos.registry.allowed-networks. The default excludes"
@@ -846,18 +929,28 @@ public final class SettingKeys {
     private static final SettingGroup DURABLE_CHANGES = new SettingGroup("Durable changes");
     public static final SettingKey<Integer> LOG_QUEUE_MAX =
             DURABLE_CHANGES.free(
-                    SettingKey.integer("pharos.log.waiting-max", 1 << 14, "16..1048576"),
+                    SettingKey.integer(
+                            "pharos.log.waiting-max",
+                            RaftSettings.QueueLimits.STANDARD.commands(),
+                            "16..1048576"),
                     "The maximum number of changes that wait to be written to the Raft log. Further"
                             + " changes are refused as busy.");
     public static final SettingKey<Long> LOG_QUEUE_SIZE_MAX =
             DURABLE_CHANGES.free(
-                    SettingKey.size("pharos.log.waiting-size-max", "32MB", "1MB..4GB"),
+                    SettingKey.size(
+                            "pharos.log.waiting-size-max",
+                            RaftSettings.QueueLimits.STANDARD.bytes(),
+                            "1MB..4GB"),
                     "The maximum total size of the changes that wait to be written to the Raft log."
                             + " One change that is larger than this limit is still accepted if no"
                             + " other change is waiting.");
     public static final SettingKey<Duration> LOG_TIMEOUT =
             DURABLE_CHANGES.free(
-                    SettingKey.duration("pharos.log.write-timeout", "10s", "100ms..5m"),
+                    SettingKey.duration(
+                            "pharos.log.write-timeout",
+                            RaftSettings.STANDARD_TIMEOUT,
+                            Unit.s,
+                            "100ms..5m"),
                     "The longest time that a write waits while the Raft log or the database is"
                             + " busy. A change that is still queued after this time is refused. For"
                             + " any other change, the client is told that the outcome is unknown."
@@ -865,88 +958,137 @@ public final class SettingKeys {
                     "pharos.log.patience");
     public static final SettingKey<Long> SNAPSHOT_SIZE =
             DURABLE_CHANGES.free(
-                    SettingKey.size("pharos.snapshot.size", "16MB", "64KB..16GB"),
+                    SettingKey.size(
+                            "pharos.snapshot.size",
+                            RaftSettings.SnapshotPolicy.STANDARD.bytes(),
+                            "64KB..16GB"),
                     "How much the Raft log may grow before the node takes a snapshot and truncates"
                             + " the log. If a quarter of the last snapshot is larger than this"
                             + " value, that quarter is the limit instead.");
     public static final SettingKey<Integer> SNAPSHOT_ENTRIES =
             DURABLE_CHANGES.free(
-                    SettingKey.integer("pharos.snapshot.entries", 100_000, "100..100000000"),
+                    SettingKey.integer(
+                            "pharos.snapshot.entries",
+                            Math.toIntExact(RaftSettings.SnapshotPolicy.STANDARD.entries()),
+                            "100..100000000"),
                     "The number of Raft log entries after which the node takes a snapshot.");
     public static final SettingKey<Duration> SNAPSHOT_INTERVAL =
             DURABLE_CHANGES.free(
-                    SettingKey.duration("pharos.snapshot.interval", "1h", "1s..30d"),
+                    SettingKey.duration(
+                            "pharos.snapshot.interval",
+                            RaftSettings.SnapshotPolicy.STANDARD.every(),
+                            Unit.h,
+                            "1s..30d"),
                     "The time after which the node takes a new snapshot, if anything has changed.",
                     "pharos.snapshot.every");
     public static final SettingKey<Duration> ELECTION_TIMEOUT =
             DURABLE_CHANGES.free(
-                    SettingKey.duration("pharos.raft.election-timeout", "1400ms", "100ms..60s"),
+                    SettingKey.duration(
+                            "pharos.raft.election-timeout",
+                            RaftMemberSettings.STANDARD_ELECTION_TIMEOUT,
+                            Unit.ms,
+                            "100ms..60s"),
                     "How long a node waits for a message from the leader before it starts"
                             + " an election. The node does not count its own pauses. If the"
                             + " connection to the leader breaks, the election starts at once.");
     public static final SettingKey<Duration> ELECTION_DELAY_MAX =
             DURABLE_CHANGES.free(
-                    SettingKey.duration("pharos.raft.election-delay-max", "150ms", "50ms..10s"),
+                    SettingKey.duration(
+                            "pharos.raft.election-delay-max",
+                            RaftMemberSettings.STANDARD_ELECTION_DELAY_MAX,
+                            Unit.ms,
+                            "50ms..10s"),
                     "The maximum random delay that is added to pharos.raft.election-timeout. The"
                             + " delay keeps the nodes from starting elections at the same time.");
 
     private static final SettingGroup HTTP = new SettingGroup("HTTP");
     public static final SettingKey<Long> HTTP_HEAD_MAX =
             HTTP.equal(
-                    SettingKey.size("pharos.http.head-max", "512KB", "8KB..4MB"),
+                    SettingKey.size(
+                            "pharos.http.head-max",
+                            HttpLimits.STANDARD.sizes().headMaxBytes(),
+                            "8KB..4MB"),
                     "The maximum size of the HTTP request line. The total size of the request"
                             + " headers has the same limit.");
     public static final SettingKey<Long> HTTP_BODY_MAX =
             HTTP.equal(
-                    SettingKey.size("pharos.http.body-max", "33MB", "64KB..1GB"),
+                    SettingKey.size(
+                            "pharos.http.body-max",
+                            HttpLimits.STANDARD.sizes().bodyMaxBytes(),
+                            "64KB..1GB"),
                     "The maximum size of a request body. Note that percent-encoding can"
                             + " triple the size of a configuration's content.");
     public static final SettingKey<Long> HTTP_INBOUND_MAX =
             HTTP.free(
-                    SettingKey.memory("pharos.http.inbound-max", 6),
+                    SettingKey.memory("pharos.http.inbound-max", HttpLimits.INBOUND_HEAP_DIVISOR),
                     "The maximum memory for the bodies and the decoded parameters of all HTTP"
                             + " requests, from their first byte until they are answered. 0 means %s"
                             + " of the heap, but at least pharos.http.body-max.",
                     "pharos.http.arriving-max");
     public static final SettingKey<Long> HTTP_UNREAD_MAX =
             HTTP.free(
-                    SettingKey.memory("pharos.http.unread-max", 8),
+                    SettingKey.memory("pharos.http.unread-max", HttpLimits.UNREAD_HEAP_DIVISOR),
                     "The maximum total size of the HTTP responses that clients have not read yet. A"
                             + " response does not count if it only sends data that the node already"
                             + " keeps in memory, such as a cached configuration. 0 means %s of the"
                             + " heap.");
     public static final SettingKey<Duration> HTTP_IDLE_TIMEOUT =
             HTTP.free(
-                    SettingKey.duration("pharos.http.idle-timeout", "90s", "1s..24h"),
+                    SettingKey.duration(
+                            "pharos.http.idle-timeout",
+                            HttpLimits.STANDARD.timeouts().idle(),
+                            Unit.s,
+                            "1s..24h"),
                     "How long a connection may be idle before it is closed.");
     public static final SettingKey<Duration> HTTP_REQUEST_TIMEOUT =
             HTTP.free(
-                    SettingKey.duration("pharos.http.request-timeout", "30s", "1s..1h"),
+                    SettingKey.duration(
+                            "pharos.http.request-timeout",
+                            HttpLimits.STANDARD.timeouts().request(),
+                            Unit.s,
+                            "1s..1h"),
                     "How long a client may take to send a complete request.");
     public static final SettingKey<Duration> HTTP_WRITE_TIMEOUT =
             HTTP.free(
-                    SettingKey.duration("pharos.http.write-timeout", "30s", "1s..1h"),
+                    SettingKey.duration(
+                            "pharos.http.write-timeout",
+                            HttpLimits.STANDARD.timeouts().write(),
+                            Unit.s,
+                            "1s..1h"),
                     "How long a client may pause while it reads an HTTP response. After a longer"
                             + " pause, its connection is closed.");
     public static final SettingKey<Duration> HTTP_LINGER =
             HTTP.free(
-                    SettingKey.duration("pharos.http.linger", "2s", "0s..60s"),
+                    SettingKey.duration(
+                            "pharos.http.linger",
+                            HttpLimits.STANDARD.timeouts().linger(),
+                            Unit.s,
+                            "0s..60s"),
                     "How long a connection stays open after an error response. This gives a client"
                             + " time to finish sending its request and to read the error.");
     public static final SettingKey<Integer> HTTP_CONNECTIONS_MAX =
             HTTP.free(
-                    SettingKey.integer("pharos.http.connections-max", 50_000, "1..1000000"),
+                    SettingKey.integer(
+                            "pharos.http.connections-max",
+                            HttpLimits.STANDARD.counts().connectionsMax(),
+                            "1..1000000"),
                     "The maximum number of open HTTP connections. Further connections get an error"
                             + " response and are closed.");
     public static final SettingKey<Integer> HTTP_LONG_POLLS_MAX =
             HTTP.free(
-                    SettingKey.integer("pharos.http.long-polls-max", 40_000, "1..1000000"),
+                    SettingKey.integer(
+                            "pharos.http.long-polls-max",
+                            HttpLimits.STANDARD.counts().longPollsMax(),
+                            "1..1000000"),
                     "The maximum number of waiting long polls. Further long polls are refused as"
                             + " busy.",
                     "pharos.http.parked-max");
     public static final SettingKey<Integer> HTTP_BLOCKING_MAX =
             HTTP.free(
-                    SettingKey.integer("pharos.http.blocking-max", 256, "1..10000"),
+                    SettingKey.integer(
+                            "pharos.http.blocking-max",
+                            HttpLimits.STANDARD.counts().blockingMax(),
+                            "1..10000"),
                     "The maximum number of slow requests that the node handles at once. A slow"
                             + " request is one that may block a thread, for example to read the"
                             + " configuration history. Further slow requests are refused as busy.");
@@ -987,7 +1129,7 @@ public final class SettingKeys {
             GRPC.equal(
                     SettingKey.size(
                             "nacos.remote.server.grpc.sdk.max-inbound-message-size",
-                            "10MB",
+                            GrpcLimits.STANDARD.inbound().messageMaxBytes(),
                             "64KB..1GB"),
                     "The maximum size of a message from a gRPC client. A value above 10MB"
                             + " also lets the node send larger messages to clients. In that"
@@ -997,23 +1139,32 @@ public final class SettingKeys {
                     "nacos.remote.server.grpc.maxinbound.message.size");
     public static final SettingKey<Integer> GRPC_CALLS_MAX =
             GRPC.free(
-                    SettingKey.integer("pharos.grpc.calls-max", 1000, "10..1000000"),
+                    SettingKey.integer(
+                            "pharos.grpc.calls-max",
+                            GrpcLimits.STANDARD.inbound().callsMax(),
+                            "10..1000000"),
                     "The maximum number of concurrent calls from one gRPC client.");
     public static final SettingKey<Integer> GRPC_RESETS_MAX =
             GRPC.free(
-                    SettingKey.integer("pharos.grpc.resets-max", 1000, "10..1000000"),
+                    SettingKey.integer(
+                            "pharos.grpc.resets-max",
+                            GrpcLimits.STANDARD.inbound().resetsMax(),
+                            "10..1000000"),
                     "The maximum number of calls that one gRPC client may cancel within ten"
                             + " seconds.");
     public static final SettingKey<Long> GRPC_SETUP_MAX =
             GRPC.free(
-                    SettingKey.size("pharos.grpc.setup-max", "64KB", "4KB..1MB"),
+                    SettingKey.size(
+                            "pharos.grpc.setup-max",
+                            GrpcLimits.STANDARD.inbound().setupMaxBytes(),
+                            "4KB..1MB"),
                     "The maximum size of the ConnectionSetupRequest, with which a gRPC client sets"
                             + " up its connection. The client's labels count toward this size."
                             + " Until the connection is set up, the limit applies to all messages"
                             + " from the client.");
     public static final SettingKey<Long> GRPC_INBOUND_MAX =
             GRPC.free(
-                    SettingKey.memory("pharos.grpc.inbound-max", 8),
+                    SettingKey.memory("pharos.grpc.inbound-max", GrpcLimits.INBOUND_HEAP_DIVISOR),
                     "The maximum memory for the requests of all gRPC clients, from their first byte"
                             + " until they are answered. Requests count as decompressed and parsed."
                             + " 0 means %s of the heap, but at least enough for one message of the"
@@ -1021,65 +1172,106 @@ public final class SettingKeys {
                     "pharos.grpc.arriving-max");
     public static final SettingKey<Duration> GRPC_MESSAGE_TIMEOUT =
             GRPC.free(
-                    SettingKey.duration("pharos.grpc.message-timeout", "30s", "1s..1h"),
+                    SettingKey.duration(
+                            "pharos.grpc.message-timeout",
+                            GrpcLimits.STANDARD.inbound().messageTimeout(),
+                            Unit.s,
+                            "1s..1h"),
                     "How long a gRPC client may take to send a complete request, and to read a"
                             + " complete response.");
     public static final SettingKey<Duration> GRPC_PING_INTERVAL_MIN =
             GRPC.free(
-                    SettingKey.duration("pharos.grpc.ping-interval-min", "10s", "100ms..1h"),
+                    SettingKey.duration(
+                            "pharos.grpc.ping-interval-min",
+                            GrpcLimits.STANDARD.inbound().pingEveryMin(),
+                            Unit.s,
+                            "100ms..1h"),
                     "The shortest allowed interval between the HTTP/2 pings of a gRPC client.",
                     "pharos.grpc.ping-every-min");
     public static final SettingKey<Integer> GRPC_PUSHES_MAX =
             GRPC.free(
-                    SettingKey.integer("pharos.grpc.pushes-max", 10_000, "100..10000000"),
+                    SettingKey.integer(
+                            "pharos.grpc.pushes-max",
+                            GrpcLimits.STANDARD.outbound().pushesMax(),
+                            "100..10000000"),
                     "The maximum number of pushes that wait to be sent to one gRPC client. Several"
                             + " changes of the same service or configuration count as one push."
                             + " Above this limit, the connection is closed.");
     public static final SettingKey<Integer> GRPC_UNACKED_MAX =
             GRPC.free(
-                    SettingKey.integer("pharos.grpc.unacked-max", 10_000, "10..10000000"),
+                    SettingKey.integer(
+                            "pharos.grpc.unacked-max",
+                            GrpcLimits.STANDARD.outbound().unackedMax(),
+                            "10..10000000"),
                     "The maximum number of unacknowledged pushes to one gRPC client. Further pushes"
                             + " wait until the client acknowledges earlier pushes.");
     public static final SettingKey<Long> GRPC_ANSWERS_MAX =
             GRPC.free(
-                    SettingKey.size("pharos.grpc.responses-max", "32MB", "1MB..1GB"),
+                    SettingKey.size(
+                            "pharos.grpc.responses-max",
+                            GrpcLimits.STANDARD.outbound().answersMaxBytes(),
+                            "1MB..1GB"),
                     "The maximum total size of the responses that one gRPC client has not read yet."
                             + " Above this limit, the client's requests are refused.",
                     "pharos.grpc.answers-max");
     public static final SettingKey<Long> GRPC_UNREAD_MAX =
             GRPC.free(
-                    SettingKey.memory("pharos.grpc.unread-max", 4),
+                    SettingKey.memory("pharos.grpc.unread-max", GrpcLimits.UNREAD_HEAP_DIVISOR),
                     "The maximum total size of the messages that gRPC clients have not read yet."
                             + " Above this limit, the node delays sending large messages. 0 means"
                             + " %s of the heap.");
     public static final SettingKey<Duration> GRPC_SETUP_TIMEOUT =
             GRPC.free(
-                    SettingKey.duration("pharos.grpc.setup-timeout", "10s", "100ms..60s"),
+                    SettingKey.duration(
+                            "pharos.grpc.setup-timeout",
+                            GrpcLimits.STANDARD.timeouts().setup(),
+                            Unit.s,
+                            "100ms..60s"),
                     "How long a new gRPC client may take to send its connection set-up message.");
     public static final SettingKey<Duration> GRPC_QUIET_AFTER_SETUP =
             GRPC.free(
-                    SettingKey.duration("pharos.grpc.quiet-after-setup", "100ms", "0ms..10s"),
+                    SettingKey.duration(
+                            "pharos.grpc.quiet-after-setup",
+                            GrpcLimits.STANDARD.timeouts().quietAfterSetup(),
+                            Unit.ms,
+                            "0ms..10s"),
                     "How long the node waits before it sends the first push to a newly connected"
                             + " gRPC client. Nacos clients need this time before they can handle"
                             + " pushes.");
     public static final SettingKey<Duration> GRPC_IDLE_TIMEOUT =
             GRPC.free(
-                    SettingKey.duration("pharos.grpc.idle-check-after", "20s", "1s..1h"),
+                    SettingKey.duration(
+                            "pharos.grpc.idle-check-after",
+                            GrpcLimits.STANDARD.timeouts().idle(),
+                            Unit.s,
+                            "1s..1h"),
                     "How long a gRPC client may be silent before the node sends it a liveness"
                             + " check.",
                     "pharos.grpc.silence");
     public static final SettingKey<Duration> GRPC_DETECTION_TIMEOUT =
             GRPC.free(
-                    SettingKey.duration("pharos.grpc.detection-timeout", "5s", "100ms..60s"),
+                    SettingKey.duration(
+                            "pharos.grpc.detection-timeout",
+                            GrpcLimits.STANDARD.timeouts().detection(),
+                            Unit.s,
+                            "100ms..60s"),
                     "How long a gRPC client may take to answer a liveness check before its"
                             + " connection is closed.");
     public static final SettingKey<Duration> GRPC_ACK_TIMEOUT =
             GRPC.free(
-                    SettingKey.duration("pharos.grpc.ack-timeout", "5s", "100ms..60s"),
+                    SettingKey.duration(
+                            "pharos.grpc.ack-timeout",
+                            GrpcLimits.STANDARD.timeouts().ack(),
+                            Unit.s,
+                            "100ms..60s"),
                     "How long a gRPC client may take to acknowledge a push.");
     public static final SettingKey<Duration> GRPC_BLOCKED_TIMEOUT =
             GRPC.free(
-                    SettingKey.duration("pharos.grpc.blocked-timeout", "10s", "1s..1h"),
+                    SettingKey.duration(
+                            "pharos.grpc.blocked-timeout",
+                            GrpcLimits.STANDARD.timeouts().blocked(),
+                            Unit.s,
+                            "1s..1h"),
                     "The node closes the connection of a gRPC client that reads nothing for this"
                             + " long, although messages are waiting for it.");
 

@@ -10,7 +10,6 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.ServiceDefinition;
 import dev.pharos.core.naming.ServiceView;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.runtime.SystemRuntime;
@@ -34,7 +33,7 @@ final class PushDispatcherTest {
 
     private final ManualRuntime runtime = new ManualRuntime();
     private final PushDispatcher dispatcher =
-            new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
+            new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
     private final Probe probe = new Probe();
 
     /** Number of the change that led to a view. */
@@ -69,7 +68,7 @@ final class PushDispatcherTest {
         dispatcher.subscribe(ORDERS, "", probe, PushDispatcherTest::nothing);
         change(1);
         assertThat(probe.received).isEmpty();
-        runtime.pass(ComponentSettings.standard().push().windowMin());
+        runtime.pass(PushSettings.STANDARD.windowMin());
         assertThat(probe.received).hasSize(1);
     }
 
@@ -92,7 +91,7 @@ final class PushDispatcherTest {
     void repeatsLostPushesAfterPushesWereOff() {
         dispatcher.subscribe(ORDERS, "", probe, PushDispatcherTest::nothing);
         change(1);
-        runtime.pass(ComponentSettings.standard().push().windowMin());
+        runtime.pass(PushSettings.STANDARD.windowMin());
         dispatcher.setPushing(false);
         probe.received.getFirst().acknowledgement().missing();
         runtime.pass(Duration.ofSeconds(10));
@@ -114,7 +113,7 @@ final class PushDispatcherTest {
 
     @Test
     void pushesAChangeOnceAtTheTimeOfTheFirstPush() {
-        PushSettings settings = ComponentSettings.standard().push();
+        PushSettings settings = PushSettings.STANDARD;
         AtomicReference<EncodedValue<ServiceView>> current = new AtomicReference<>(nothing());
         dispatcher.subscribe(ORDERS, "", probe, current::get);
         runtime.pass(settings.windowMax().minus(settings.windowMin().dividedBy(2)));
@@ -159,7 +158,7 @@ final class PushDispatcherTest {
         runtime.pass(Duration.ofSeconds(3));
         probe.received.clear();
         change(20_000);
-        runtime.pass(ComponentSettings.standard().push().windowMin());
+        runtime.pass(PushSettings.STANDARD.windowMin());
         assertThat(probe.received).hasSize(1);
     }
 
@@ -170,7 +169,7 @@ final class PushDispatcherTest {
         runtime.pass(Duration.ofMillis(510));
         probe.received.clear();
         change(20_000);
-        runtime.pass(ComponentSettings.standard().push().windowMin().plusMillis(1));
+        runtime.pass(PushSettings.STANDARD.windowMin().plusMillis(1));
         assertThat(probe.newest()).isEqualTo(20_000);
     }
 
@@ -290,7 +289,7 @@ final class PushDispatcherTest {
 
     @Test
     void limitsTheMemoryOfSubscriptions() {
-        PushSettings standard = ComponentSettings.standard().push();
+        PushSettings standard = PushSettings.STANDARD;
         PushSettings little =
                 new PushSettings(
                         standard.windowMin(),
@@ -337,7 +336,7 @@ final class PushDispatcherTest {
                         Duration.ZERO,
                         Duration.ZERO,
                         1,
-                        ComponentSettings.standard().push().memory());
+                        PushSettings.STANDARD.memory());
         try (SystemRuntime threads = new SystemRuntime((_, _) -> {})) {
             PushDispatcher small = new PushDispatcher(threads, one, PushMeter.fresh());
             PushChannel busy =
@@ -399,7 +398,7 @@ final class PushDispatcherTest {
 
     @Test
     void acceptsMoreRepeatedListenersThanTheQueueCanHold() {
-        int capacity = ComponentSettings.standard().push().queueCapacity();
+        int capacity = PushSettings.STANDARD.queueCapacity();
         dispatcher.watch(KEY, probe);
 
         runtime.whileLoopsAreBusy(

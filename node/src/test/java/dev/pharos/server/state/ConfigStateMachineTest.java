@@ -12,10 +12,10 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.spi.store.ConfigHistoryStore;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -41,10 +41,10 @@ final class ConfigStateMachineTest {
     void reportsALostHistoryBody() {
         ManualRuntime runtime = new ManualRuntime();
         PushDispatcher dispatcher =
-                new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
+                new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
         ConfigStateMachine stateMachine =
                 new ConfigStateMachine(
-                        runtime, ComponentSettings.standard().state(), dispatcher, new LostStore());
+                        runtime, StateSettings.STANDARD, dispatcher, new LostStore());
         var publish =
                 new ConfigCommand.Publish(
                         KEY,

@@ -8,13 +8,13 @@ import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.services.InMemoryCommandLog;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.DelayedBarrierLog;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.fixtures.InMemoryHistoryStore;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.MemberLevels.Member;
 import java.util.ArrayList;
@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
 
 final class LevelGateTest {
     private final ManualRuntime runtime = new ManualRuntime();
-    private final StateSettings settings = ComponentSettings.standard().state();
+    private final StateSettings settings = StateSettings.STANDARD;
     private final PushDispatcher dispatcher =
-            new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
+            new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
     private final StateMachines state =
             new StateMachines(
                     new NamingStateMachine(runtime, settings, dispatcher),

@@ -21,10 +21,10 @@ import dev.pharos.core.replication.EphemeralSnapshot;
 import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.core.replication.ReplicatedNamingState;
 import dev.pharos.core.replication.VersionVector;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,9 +40,8 @@ final class NamingStateMachineTest {
     private final NamingStateMachine stateMachine =
             new NamingStateMachine(
                     runtime,
-                    ComponentSettings.standard().state(),
-                    new PushDispatcher(
-                            runtime, ComponentSettings.standard().push(), PushMeter.fresh()));
+                    StateSettings.STANDARD,
+                    new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh()));
 
     @Test
     void publishesBeforeItCompletesACommand() {
@@ -262,9 +261,8 @@ final class NamingStateMachineTest {
         NamingStateMachine next =
                 new NamingStateMachine(
                         runtime,
-                        ComponentSettings.standard().state(),
-                        new PushDispatcher(
-                                runtime, ComponentSettings.standard().push(), PushMeter.fresh()));
+                        StateSettings.STANDARD,
+                        new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh()));
         next.replica().restore(ephemeralSnapshot).toCompletableFuture().join();
         return next;
     }

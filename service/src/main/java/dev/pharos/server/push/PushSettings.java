@@ -19,6 +19,20 @@ public record PushSettings(
         Duration retryMax,
         int queueCapacity,
         Memory memory) {
+    /** By default, subscriptions may use the heap divided by this number. */
+    public static final int HEAP_DIVISOR = 5;
+
+    public static final PushSettings STANDARD =
+            new PushSettings(
+                    /* windowMin= */ Duration.ofMillis(5),
+                    /* windowMax= */ Duration.ofMillis(500),
+                    /* retryMin= */ Duration.ofSeconds(1),
+                    /* retryMax= */ Duration.ofSeconds(60),
+                    /* queueCapacity= */ 1 << 17,
+                    new Memory(
+                            "pharos.push.memory-max",
+                            /* max= */ Runtime.getRuntime().maxMemory() / HEAP_DIVISOR));
+
     /**
      * A memory limit.
      *

@@ -21,4 +21,13 @@ public record StateSettings(
         Duration emptyServiceExpiry,
         boolean removesExpired,
         Duration grace,
-        Duration unconfirmedMax) {}
+        Duration unconfirmedMax) {
+    public static final StateSettings STANDARD =
+            new StateSettings(
+                    /* queueCapacity= */ 1 << 16,
+                    /* sweepInterval= */ Duration.ofSeconds(1),
+                    /* emptyServiceExpiry= */ Duration.ofSeconds(60),
+                    /* removesExpired= */ true,
+                    /* grace= */ Duration.ofSeconds(30),
+                    /* unconfirmedMax= */ Duration.ofMinutes(5));
+}

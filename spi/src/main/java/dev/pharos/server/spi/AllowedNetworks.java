@@ -21,6 +21,13 @@ public final class AllowedNetworks {
     public static final String STANDARD =
             "0.0.0.0/0,::/0,!169.254.0.0/16,!fe80::/10,!224.0.0.0/4,!ff00::/8";
 
+    /**
+     * The default for webhooks, which also excludes this machine and the metadata services of
+     * clouds.
+     */
+    public static final String FOR_WEBHOOKS =
+            STANDARD + ",!127.0.0.0/8,!::1,!100.100.100.200,!fd00:ec2::254";
+
     /** A list that allows only this machine. */
     public static final String LOOPBACK = "127.0.0.0/8,::1";
 

@@ -7,7 +7,6 @@ import dev.pharos.core.config.ConfigReader;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.history.HistoryFiles;
@@ -15,6 +14,7 @@ import dev.pharos.server.cluster.raft.snapshot.BackupFile;
 import dev.pharos.server.cluster.raft.snapshot.NodeSnapshotSource;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.spi.log.BackupSource.Backup;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -50,9 +50,8 @@ final class BackupSourceContract {
     private record StateWithHistory(StateMachines stateMachines, HistoryFiles historyFiles) {
         static StateWithHistory in(SystemRuntime runtime, Path folder) throws IOException {
             PushDispatcher dispatcher =
-                    new PushDispatcher(
-                            runtime, ComponentSettings.standard().push(), PushMeter.fresh());
-            StateSettings standard = ComponentSettings.standard().state();
+                    new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
+            StateSettings standard = StateSettings.STANDARD;
             HistoryFiles historyFiles = HistoryFiles.open(folder.resolve("history"), 1 << 14);
             ConfigStateMachine configs =
                     new ConfigStateMachine(runtime, standard, dispatcher, historyFiles);

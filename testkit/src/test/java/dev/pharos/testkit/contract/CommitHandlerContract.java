@@ -13,9 +13,9 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.ServiceDefinition;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.spi.log.CommitHandler;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
@@ -41,7 +41,7 @@ final class CommitHandlerContract {
 
     private final PausableRuntime runtime = new PausableRuntime();
     private final PushDispatcher dispatcher =
-            new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
+            new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
     private final StateSettings settings =
             new StateSettings(
                     MAILBOX_MAX,

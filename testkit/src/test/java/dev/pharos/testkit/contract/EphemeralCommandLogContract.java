@@ -12,9 +12,9 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.HeartbeatPolicy;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.spi.naming.EphemeralCommandLog;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateSettings;
@@ -69,8 +69,7 @@ final class EphemeralCommandLogContract {
                             true,
                             Duration.ofSeconds(30),
                             Duration.ofMinutes(5)),
-                    new PushDispatcher(
-                            runtime, ComponentSettings.standard().push(), PushMeter.fresh()));
+                    new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh()));
     private final Kind kind;
     private final EphemeralCommandLog log;
 

@@ -8,18 +8,20 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.replication.NodeIncarnation;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.replication.EphemeralReplication;
+import dev.pharos.server.cluster.replication.ReplicationSettings;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.cluster.transport.PeerTarget;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.naming.EphemeralCommandLog;
 import dev.pharos.server.state.NamingStateMachine;
+import dev.pharos.server.state.StateSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,9 +71,8 @@ public final class OneOfThree implements EphemeralCommandLog, AutoCloseable {
     private NamingStateMachine stateMachine() {
         return new NamingStateMachine(
                 runtime,
-                ComponentSettings.standard().state(),
-                new PushDispatcher(
-                        runtime, ComponentSettings.standard().push(), PushMeter.fresh()));
+                StateSettings.STANDARD,
+                new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh()));
     }
 
     private CompletionStage<EphemeralReplication> start(
@@ -81,7 +82,7 @@ public final class OneOfThree implements EphemeralCommandLog, AutoCloseable {
         stateMachine.start();
         return EphemeralReplication.start(
                 runtime,
-                ComponentSettings.standard().replication(),
+                ReplicationSettings.STANDARD,
                 new EphemeralReplication.Dependencies(
                         stateMachine::submit,
                         stateMachine.replica(),

@@ -18,6 +18,7 @@ import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.http.AccessListener;
 import dev.pharos.server.api.http.AllowedOrigins;
 import dev.pharos.server.api.http.Authenticator;
+import dev.pharos.server.api.http.HttpLimits;
 import dev.pharos.server.api.http.HttpServer;
 import dev.pharos.server.api.json.ai.AgentDocuments;
 import dev.pharos.server.api.json.ai.AssetDocuments;
@@ -27,7 +28,6 @@ import dev.pharos.server.api.net.UdpSender;
 import dev.pharos.server.api.response.Routers;
 import dev.pharos.server.api.rpc.RpcDispatcher;
 import dev.pharos.server.api.udp.UdpSubscriptions;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.membership.StandaloneCluster;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.metrics.PushMeter;
@@ -66,6 +66,7 @@ import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.StateSettings;
 import dev.pharos.server.state.SubjectMachine;
 import dev.pharos.testkit.state.DirectCommandLog;
 import dev.pharos.testkit.state.HistoryMap;
@@ -108,21 +109,16 @@ final class PushChannelFixture implements AutoCloseable {
 
     PushChannelFixture() throws IOException {
         dispatcher = new PushDispatcher(runtime, neverSendingAgain(), PushMeter.fresh());
-        naming = new NamingStateMachine(runtime, ComponentSettings.standard().state(), dispatcher);
+        naming = new NamingStateMachine(runtime, StateSettings.STANDARD, dispatcher);
         ConfigStateMachine configStateMachine =
                 new ConfigStateMachine(
-                        runtime,
-                        ComponentSettings.standard().state(),
-                        dispatcher,
-                        new HistoryMap());
+                        runtime, StateSettings.STANDARD, dispatcher, new HistoryMap());
         StateMachines state =
                 new StateMachines(
                         naming,
                         configStateMachine,
                         SubjectMachine.of(
-                                runtime,
-                                ComponentSettings.standard().state(),
-                                List.of(LockState.SUBJECT)));
+                                runtime, StateSettings.STANDARD, List.of(LockState.SUBJECT)));
         CommandLog log = new DirectCommandLog(state);
         NamingValidator validator = new NamingValidator(1024);
         NamingWriter writer =
@@ -201,7 +197,7 @@ final class PushChannelFixture implements AutoCloseable {
         http =
                 new HttpServer(
                         loops,
-                        ComponentSettings.standard().http(),
+                        HttpLimits.STANDARD,
                         Routers.of(
                                 Operation.of(
                                                 "Test",
@@ -217,7 +213,7 @@ final class PushChannelFixture implements AutoCloseable {
 
     private static PushSettings neverSendingAgain() {
         return new PushSettings(
-                NEVER, NEVER, NEVER, NEVER, 1 << 10, ComponentSettings.standard().push().memory());
+                NEVER, NEVER, NEVER, NEVER, 1 << 10, PushSettings.STANDARD.memory());
     }
 
     private LockService locks(CommandLog log, StateMachines state) {
@@ -324,7 +320,7 @@ final class PushChannelFixture implements AutoCloseable {
     }
 
     private static GrpcLimits limits() {
-        GrpcLimits standard = ComponentSettings.standard().grpc();
+        GrpcLimits standard = GrpcLimits.STANDARD;
         GrpcLimits.Timeouts patience = standard.timeouts();
         return new GrpcLimits(
                 standard.inbound(),

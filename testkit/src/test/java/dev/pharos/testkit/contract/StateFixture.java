@@ -13,9 +13,9 @@ import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.ServiceView;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
@@ -42,7 +42,7 @@ record StateFixture(PushDispatcher dispatcher, StateMachines stateMachines) {
                         GRACE,
                         Duration.ofMinutes(5));
         PushDispatcher dispatcher =
-                new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
+                new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
         ConfigStateMachine configs =
                 new ConfigStateMachine(runtime, settings, dispatcher, new HistoryMap());
         return new StateFixture(

@@ -14,11 +14,11 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.storage.ChangeLogCodec;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.log.CommitHandler;
@@ -67,9 +67,9 @@ final class StorageNode implements AutoCloseable {
             ConfigState.Snapshot former,
             Runnable duringLoad)
             throws IOException {
-        StateSettings standard = ComponentSettings.standard().state();
+        StateSettings standard = StateSettings.STANDARD;
         PushDispatcher dispatcher =
-                new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
+                new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
         this.configs = new ConfigStateMachine(runtime, standard, dispatcher, new HistoryMap());
         CommitHandler handler =
                 new StateMachines(

@@ -11,9 +11,9 @@ import dev.pharos.core.lock.LockOutcome;
 import dev.pharos.core.lock.LockState;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.service.lock.LockService;
 import dev.pharos.server.spi.Caller;
@@ -54,9 +54,8 @@ final class LockServiceTest {
 
     LockServiceTest() {
         var runtime = new SimulatedRuntime(time, Duration.ZERO);
-        StateSettings settings = ComponentSettings.standard().state();
-        var pushes =
-                new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
+        StateSettings settings = StateSettings.STANDARD;
+        var pushes = new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
         state =
                 new StateMachines(
                         new NamingStateMachine(runtime, settings, pushes),

@@ -12,11 +12,12 @@ import dev.pharos.core.replication.EphemeralSnapshot;
 import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.core.replication.ReplicaState;
 import dev.pharos.core.replication.VersionVector;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.replication.EphemeralReplication;
+import dev.pharos.server.cluster.replication.ReplicationSettings;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
@@ -87,9 +88,9 @@ final class SimNode {
         Duration ahead = Duration.ofMinutes(10).multipliedBy(all.indexOf(id) % 3 - 1L);
         this.runtime = new SimulatedRuntime(time, ahead);
         this.station = network.join(id);
-        StateSettings settings = ComponentSettings.standard().state();
+        StateSettings settings = StateSettings.STANDARD;
         PushDispatcher dispatcher =
-                new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
+                new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
         this.stateMachine = new NamingStateMachine(runtime, settings, dispatcher);
         ConfigStateMachine configs =
                 new ConfigStateMachine(runtime, settings, dispatcher, new HistoryMap());
@@ -117,7 +118,7 @@ final class SimNode {
                         station,
                         this::view,
                         _ -> FeatureLevel.CURRENT.number());
-        EphemeralReplication.start(runtime, ComponentSettings.standard().replication(), parts)
+        EphemeralReplication.start(runtime, ReplicationSettings.STANDARD, parts)
                 .thenAccept(
                         replication -> {
                             NamingWriter writer =

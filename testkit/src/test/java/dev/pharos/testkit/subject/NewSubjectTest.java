@@ -24,6 +24,7 @@ import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.CommandWriter;
@@ -40,6 +41,7 @@ import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.StateSettings;
 import dev.pharos.server.state.SubjectMachine;
 import dev.pharos.server.storage.ConflictPolicy;
 import dev.pharos.server.storage.StorageSettings;
@@ -184,13 +186,18 @@ final class NewSubjectTest {
                             Optional.empty(),
                             SUBJECTS);
             storage = database.isEmpty() ? disk : withDatabase(disk, folder, database.get());
-            PushDispatcher pushes = new PushDispatcher(runtime, SETTINGS.push(), PushMeter.fresh());
+            PushDispatcher pushes =
+                    new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
             state =
                     new StateMachines(
-                            new NamingStateMachine(runtime, SETTINGS.state(), pushes),
+                            new NamingStateMachine(runtime, StateSettings.STANDARD, pushes),
                             new ConfigStateMachine(
-                                    runtime, SETTINGS.state(), pushes, storage.historyStore()),
-                            SubjectMachine.of(runtime, SETTINGS.state(), storage.subjects().all()));
+                                    runtime,
+                                    StateSettings.STANDARD,
+                                    pushes,
+                                    storage.historyStore()),
+                            SubjectMachine.of(
+                                    runtime, StateSettings.STANDARD, storage.subjects().all()));
             LevelGate gate = new LevelGate(() -> members, state);
             log = storage.start(runtime, state, LogMeter.fresh()).wrapped(gate::guard);
             Supplier<AccessView> accounts = state.of(AccessState.SUBJECT)::view;

@@ -10,6 +10,37 @@ import java.time.Duration;
  * @param outbound the limits on messages that wait to be sent to clients
  */
 public record GrpcLimits(InboundLimits inbound, OutboundLimits outbound, Timeouts timeouts) {
+    /** By default, requests may use the heap divided by this number. */
+    public static final int INBOUND_HEAP_DIVISOR = 8;
+
+    /** By default, unread responses may use the heap divided by this number. */
+    public static final int UNREAD_HEAP_DIVISOR = 4;
+
+    public static final GrpcLimits STANDARD =
+            new GrpcLimits(
+                    new InboundLimits(
+                            /* messageMaxBytes= */ 10 << 20,
+                            /* callsMax= */ 1000,
+                            /* resetsMax= */ 1000,
+                            /* setupMaxBytes= */ 64 << 10,
+                            /* pingEveryMin= */ Duration.ofSeconds(10),
+                            /* inboundMaxBytes= */ Runtime.getRuntime().maxMemory()
+                                    / INBOUND_HEAP_DIVISOR,
+                            /* messageTimeout= */ Duration.ofSeconds(30)),
+                    new OutboundLimits(
+                            /* pushesMax= */ 10_000,
+                            /* unackedMax= */ 10_000,
+                            /* answersMaxBytes= */ 32 << 20,
+                            /* unreadMaxBytes= */ Runtime.getRuntime().maxMemory()
+                                    / UNREAD_HEAP_DIVISOR),
+                    new Timeouts(
+                            /* setup= */ Duration.ofSeconds(10),
+                            /* quietAfterSetup= */ Duration.ofMillis(100),
+                            /* idle= */ Duration.ofSeconds(20),
+                            /* detection= */ Duration.ofSeconds(5),
+                            /* ack= */ Duration.ofSeconds(5),
+                            /* blocked= */ Duration.ofSeconds(10)));
+
     /**
      * The bytes of a message that are reserved for everything except the JSON: the name of the
      * message type and the protobuf tags.

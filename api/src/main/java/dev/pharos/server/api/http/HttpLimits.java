@@ -9,6 +9,30 @@ import java.time.Duration;
  * @param counts the maximum numbers of connections and calls
  */
 public record HttpLimits(Sizes sizes, Timeouts timeouts, Counts counts) {
+    /** By default, requests may use the heap divided by this number. */
+    public static final int INBOUND_HEAP_DIVISOR = 6;
+
+    /** By default, unread responses may use the heap divided by this number. */
+    public static final int UNREAD_HEAP_DIVISOR = 8;
+
+    public static final HttpLimits STANDARD =
+            new HttpLimits(
+                    new Sizes(
+                            /* headMaxBytes= */ 512 << 10,
+                            /* bodyMaxBytes= */ 33 << 20,
+                            /* inboundMaxBytes= */ Runtime.getRuntime().maxMemory()
+                                    / INBOUND_HEAP_DIVISOR,
+                            /* unreadMaxBytes= */ Runtime.getRuntime().maxMemory()
+                                    / UNREAD_HEAP_DIVISOR),
+                    new Timeouts(
+                            /* idle= */ Duration.ofSeconds(90),
+                            /* request= */ Duration.ofSeconds(30),
+                            /* write= */ Duration.ofSeconds(30),
+                            /* linger= */ Duration.ofSeconds(2)),
+                    new Counts(
+                            /* connectionsMax= */ 50_000,
+                            /* longPollsMax= */ 40_000,
+                            /* blockingMax= */ 256));
 
     /**
      * The size limits of requests, and of responses that clients have not read yet.

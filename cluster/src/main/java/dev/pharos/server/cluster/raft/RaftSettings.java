@@ -16,6 +16,8 @@ public record RaftSettings(
         QueueLimits queueLimits,
         Duration timeout,
         SnapshotPolicy snapshots) {
+    public static final Duration STANDARD_TIMEOUT = Duration.ofSeconds(10);
+
     /**
      * The maximum size of one command in a cluster, in bytes. It is 2 MB below the limit for a
      * message between nodes, to leave room for other commands in the same log entry.
@@ -32,7 +34,10 @@ public record RaftSettings(
     }
 
     /** The maximum number of waiting commands, and their maximum total size in bytes. */
-    public record QueueLimits(int commands, long bytes) {}
+    public record QueueLimits(int commands, long bytes) {
+        public static final QueueLimits STANDARD =
+                new QueueLimits(/* commands= */ 1 << 14, /* bytes= */ 32 << 20);
+    }
 
     /**
      * Defines when a snapshot is taken. Any one of the three conditions triggers a snapshot.
@@ -42,5 +47,11 @@ public record RaftSettings(
      * @param entries the number of new entries that triggers a snapshot
      * @param every the interval at which a snapshot is taken if there are new entries
      */
-    public record SnapshotPolicy(long bytes, long entries, Duration every) {}
+    public record SnapshotPolicy(long bytes, long entries, Duration every) {
+        public static final SnapshotPolicy STANDARD =
+                new SnapshotPolicy(
+                        /* bytes= */ 16 << 20,
+                        /* entries= */ 100_000,
+                        /* every= */ Duration.ofHours(1));
+    }
 }

@@ -9,4 +9,9 @@ import java.time.Duration;
  *     have lost contact with that node
  * @param initialStateTimeout how long a starting node waits for the instances of other nodes
  */
-public record ReplicationSettings(Duration grace, Duration initialStateTimeout) {}
+public record ReplicationSettings(Duration grace, Duration initialStateTimeout) {
+    public static final ReplicationSettings STANDARD =
+            new ReplicationSettings(
+                    /* grace= */ Duration.ofSeconds(30),
+                    /* initialStateTimeout= */ Duration.ofSeconds(2));
+}

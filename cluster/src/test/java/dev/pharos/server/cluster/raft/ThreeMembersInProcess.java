@@ -74,7 +74,7 @@ public final class ThreeMembersInProcess implements AutoCloseable {
     }
 
     ThreeMembersInProcess(Path folder, RaftSettings.SnapshotPolicy due) {
-        this(folder, due, Duration.ofMillis(1_400));
+        this(folder, due, RaftMemberSettings.STANDARD_ELECTION_TIMEOUT);
     }
 
     /** {@code silence} is the election timeout. */
@@ -170,7 +170,7 @@ public final class ThreeMembersInProcess implements AutoCloseable {
                         founders.stream().map(NodeId::value).toList(),
                         folder.resolve("node" + place),
                         silence,
-                        Duration.ofMillis(150));
+                        RaftMemberSettings.STANDARD_ELECTION_DELAY_MAX);
         RaftSettings settings =
                 new RaftSettings(
                         member,

@@ -33,13 +33,6 @@ import java.util.stream.Stream;
 public record ComponentSettings(Settings settings) {
     private static final Duration NEVER = Duration.ofDays(36_500);
 
-    /**
-     * For this long after a start, the node keeps the weights, enabled states and metadata that
-     * operators have set for missing instances. These instances may just not have registered again
-     * yet.
-     */
-    private static final Duration OVERRIDE_GRACE = Duration.ofMinutes(15);
-
     private static final int PUSH_PERCENT_MIN = 5;
     private static final int STATE_PERCENT_MAX = 80;
     private static final int MEGA = 20;
@@ -185,7 +178,7 @@ public record ComponentSettings(Settings settings) {
                                 : SettingKeys.METADATA_EXPIRY);
         return new InstanceOverride.Retention(
                 settings.of(SettingKeys.OVERRIDE_RETENTION).toMillis(),
-                OVERRIDE_GRACE.toMillis(),
+                InstanceOverride.Retention.STANDARD.graceMillis(),
                 settings.of(SettingKeys.UNUSED_OVERRIDES_MAX),
                 shortLived.toMillis());
     }

@@ -19,13 +19,13 @@ import dev.pharos.server.api.endpoint.EndpointCalls;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.bootstrap.services.InMemoryCommandLog;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.DelayedBarrierLog;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.fixtures.InMemoryHistoryStore;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.edit.ConfigEdit;
@@ -34,8 +34,6 @@ import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.edit.WriteGuard;
 import dev.pharos.server.service.memory.MemoryMonitor;
-import dev.pharos.server.settings.SettingKeys;
-import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.server.spi.log.CommandLog;
@@ -46,6 +44,7 @@ import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.StateSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -66,17 +65,10 @@ final class LongPollsTest {
     private final ManualRuntime runtime = new ManualRuntime();
     private final PushDispatcher dispatcher =
             new PushDispatcher(
-                    runtime,
-                    new ComponentSettings(
-                                    Settings.standard().with(SettingKeys.PUSH_MEMORY, 64L << 20))
-                            .push(),
-                    PushMeter.fresh());
+                    runtime, withMemory(PushSettings.STANDARD, 64L << 20), PushMeter.fresh());
     private final ConfigStateMachine stateMachine =
             new ConfigStateMachine(
-                    runtime,
-                    ComponentSettings.standard().state(),
-                    dispatcher,
-                    new InMemoryHistoryStore());
+                    runtime, StateSettings.STANDARD, dispatcher, new InMemoryHistoryStore());
     private CompletableFuture<Void> caughtUp = CompletableFuture.completedFuture(null);
     private final CommandLog log =
             new DelayedBarrierLog(
@@ -99,9 +91,7 @@ final class LongPollsTest {
                                     MemberLevels.ALONE,
                                     new StateMachines(
                                             new NamingStateMachine(
-                                                    runtime,
-                                                    ComponentSettings.standard().state(),
-                                                    dispatcher),
+                                                    runtime, StateSettings.STANDARD, dispatcher),
                                             stateMachine,
                                             List.of()))),
                     dispatcher);
@@ -258,5 +248,15 @@ final class LongPollsTest {
         configs.write(
                 CALLER,
                 new ConfigEdit.Replace(KEY, content, ConfigMetadata.NONE, Optional.empty()));
+    }
+
+    private static PushSettings withMemory(PushSettings push, long bytes) {
+        return new PushSettings(
+                push.windowMin(),
+                push.windowMax(),
+                push.retryMin(),
+                push.retryMax(),
+                push.queueCapacity(),
+                new PushSettings.Memory(push.memory().key(), bytes));
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.charset.StandardCharsets;
@@ -205,7 +204,7 @@ final class BadInputTest {
                                 Duration.ofSeconds(10),
                                 1 << 20,
                                 Duration.ofSeconds(10)),
-                        ComponentSettings.standard().grpc().outbound(),
+                        GrpcLimits.STANDARD.outbound(),
                         RunningEngine.limits(Duration.ofMinutes(1), Duration.ofMinutes(1))
                                 .timeouts());
         engine = RunningEngine.ready(few, handler);
@@ -232,9 +231,9 @@ final class BadInputTest {
         engine.close();
         GrpcLimits little =
                 new GrpcLimits(
-                        ComponentSettings.standard().grpc().inbound(),
+                        GrpcLimits.STANDARD.inbound(),
                         new GrpcLimits.OutboundLimits(100, 100, 1 << 20, 1L << 30),
-                        ComponentSettings.standard().grpc().timeouts());
+                        GrpcLimits.STANDARD.timeouts());
         engine = RunningEngine.ready(little, handler);
         handler.answer = Payload.of("FixedResponse", new byte[300_000]);
         RpcProbe probe = engine.probe().setUp("{}");
@@ -253,9 +252,9 @@ final class BadInputTest {
         engine.close();
         GrpcLimits little =
                 new GrpcLimits(
-                        ComponentSettings.standard().grpc().inbound(),
+                        GrpcLimits.STANDARD.inbound(),
                         new GrpcLimits.OutboundLimits(100, 100, 1L << 30, 2 << 20),
-                        ComponentSettings.standard().grpc().timeouts());
+                        GrpcLimits.STANDARD.timeouts());
         engine = RunningEngine.ready(little, handler);
         handler.answer = Payload.of("FixedResponse", new byte[60_000]);
         byte[] request = fixed();
@@ -319,9 +318,9 @@ final class BadInputTest {
         engine.close();
         GrpcLimits little =
                 new GrpcLimits(
-                        ComponentSettings.standard().grpc().inbound(),
+                        GrpcLimits.STANDARD.inbound(),
                         new GrpcLimits.OutboundLimits(100, 100, 1L << 30, 1 << 20),
-                        ComponentSettings.standard().grpc().timeouts());
+                        GrpcLimits.STANDARD.timeouts());
         engine = RunningEngine.ready(little, handler);
         handler.answer = Payload.of("FixedResponse", new byte[LARGE_BYTES]);
         RpcProbe idle = engine.probe().setUp("{}");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.naming.ConnectionEnd;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.spi.NodeAddress;
 import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
@@ -194,8 +193,7 @@ final class HandshakeTest {
     @Test
     void refusesRequestsUntilTheServerIsReady() {
         try (RunningEngine starting =
-                new RunningEngine(
-                        ComponentSettings.standard().grpc(), new ScriptedPayloadHandler())) {
+                new RunningEngine(GrpcLimits.STANDARD, new ScriptedPayloadHandler())) {
             RpcProbe probe = starting.probe();
             assertThat(RpcProbe.json(probe.ask("ServerCheckRequest", "{}")))
                     .contains("\"errorCode\":300");

@@ -3,7 +3,6 @@ package dev.pharos.server.api.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import io.grpc.Status;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
@@ -112,7 +111,7 @@ final class InboundMessagesTest {
     }
 
     private RunningEngine engine(Duration wholeWithin) {
-        GrpcLimits.InboundLimits intake = ComponentSettings.standard().grpc().inbound();
+        GrpcLimits.InboundLimits intake = GrpcLimits.STANDARD.inbound();
         return RunningEngine.ready(
                 new GrpcLimits(
                         new GrpcLimits.InboundLimits(
@@ -123,7 +122,7 @@ final class InboundMessagesTest {
                                 intake.pingEveryMin(),
                                 1 << 20,
                                 wholeWithin),
-                        ComponentSettings.standard().grpc().outbound(),
+                        GrpcLimits.STANDARD.outbound(),
                         new GrpcLimits.Timeouts(LONG, LONG, LONG, LONG, LONG, LONG)),
                 handler);
     }

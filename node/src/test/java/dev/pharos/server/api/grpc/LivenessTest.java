@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.Socket;
@@ -34,8 +33,7 @@ final class LivenessTest {
     @BeforeAll
     static void connectOnce() {
         try (RunningEngine first =
-                RunningEngine.ready(
-                        ComponentSettings.standard().grpc(), new ScriptedPayloadHandler())) {
+                RunningEngine.ready(GrpcLimits.STANDARD, new ScriptedPayloadHandler())) {
             first.probe().setUp(SETUP);
         }
     }

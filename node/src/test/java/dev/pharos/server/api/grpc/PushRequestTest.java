@@ -3,7 +3,6 @@ package dev.pharos.server.api.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,7 +140,7 @@ final class PushRequestTest {
     @Test
     void createsAPushAfterWaitingResponses() {
         engine.close();
-        GrpcLimits standard = ComponentSettings.standard().grpc();
+        GrpcLimits standard = GrpcLimits.STANDARD;
         GrpcLimits oneAnswer =
                 new GrpcLimits(
                         standard.inbound(),

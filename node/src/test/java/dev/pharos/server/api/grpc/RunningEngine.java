@@ -1,7 +1,6 @@
 package dev.pharos.server.api.grpc;
 
 import dev.pharos.server.api.net.EventLoops;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -62,7 +61,7 @@ final class RunningEngine implements AutoCloseable {
 
     /** Returns the standard limits, with a minute for clients to acknowledge a push. */
     static GrpcLimits standard() {
-        GrpcLimits standard = ComponentSettings.standard().grpc();
+        GrpcLimits standard = GrpcLimits.STANDARD;
         GrpcLimits.Timeouts timeouts = standard.timeouts();
         return new GrpcLimits(
                 standard.inbound(),
@@ -81,7 +80,7 @@ final class RunningEngine implements AutoCloseable {
      * respond.
      */
     static GrpcLimits limits(Duration silence, Duration blocked) {
-        GrpcLimits standard = ComponentSettings.standard().grpc();
+        GrpcLimits standard = GrpcLimits.STANDARD;
         Duration enough = Duration.ofSeconds(6);
         return new GrpcLimits(
                 standard.inbound(),

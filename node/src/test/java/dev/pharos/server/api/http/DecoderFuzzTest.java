@@ -10,7 +10,6 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.http.HttpLimits.Sizes;
 import dev.pharos.server.api.http.HttpLimits.Timeouts;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -118,7 +117,7 @@ final class DecoderFuzzTest {
 
     @Test
     void answersOrClosesOnMalformedBytes() throws IOException {
-        HttpLimits.Counts counts = ComponentSettings.standard().http().counts();
+        HttpLimits.Counts counts = HttpLimits.STANDARD.counts();
         Duration brief = Duration.ofMillis(150);
         HttpLimits limits =
                 new HttpLimits(

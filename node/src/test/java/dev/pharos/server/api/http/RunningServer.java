@@ -9,7 +9,6 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.Router.Section;
 import dev.pharos.server.api.net.EventLoops;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -90,21 +89,21 @@ final class RunningServer implements AutoCloseable {
 
     /** Starts a server with limits that no test reaches by accident. */
     static RunningServer standard() {
-        return new RunningServer(ComponentSettings.standard().http());
+        return new RunningServer(HttpLimits.STANDARD);
     }
 
     static HttpLimits limits(HttpLimits.Timeouts timeouts) {
-        HttpLimits standard = ComponentSettings.standard().http();
+        HttpLimits standard = HttpLimits.STANDARD;
         return new HttpLimits(standard.sizes(), timeouts, standard.counts());
     }
 
     static HttpLimits limits(HttpLimits.Sizes sizes) {
-        HttpLimits standard = ComponentSettings.standard().http();
+        HttpLimits standard = HttpLimits.STANDARD;
         return new HttpLimits(sizes, standard.timeouts(), standard.counts());
     }
 
     static HttpLimits limits(HttpLimits.Counts counts) {
-        HttpLimits standard = ComponentSettings.standard().http();
+        HttpLimits standard = HttpLimits.STANDARD;
         return new HttpLimits(standard.sizes(), standard.timeouts(), counts);
     }
 

@@ -24,13 +24,13 @@ import dev.pharos.server.api.node.RaftStateEndpoints;
 import dev.pharos.server.api.response.Routers;
 import dev.pharos.server.api.udp.UdpSubscriptions;
 import dev.pharos.server.bootstrap.services.InMemoryCommandLog;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.fixtures.ScriptedView;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.LocalClients;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
@@ -45,6 +45,7 @@ import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.log.CommitHandler;
 import dev.pharos.server.spi.log.StateMemoryLimits;
 import dev.pharos.server.state.NamingStateMachine;
+import dev.pharos.server.state.StateSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -79,9 +80,9 @@ final class NamingApiFixture implements AutoCloseable {
 
     NamingApiFixture(ClusterView view) throws IOException {
         PushDispatcher dispatcher =
-                new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
+                new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
         NamingStateMachine stateMachine =
-                new NamingStateMachine(runtime, ComponentSettings.standard().state(), dispatcher);
+                new NamingStateMachine(runtime, StateSettings.STANDARD, dispatcher);
         InMemoryCommandLog log =
                 new InMemoryCommandLog(runtime, new OfRegistry(stateMachine, committed));
         NamingValidator validator = new NamingValidator(4096);

@@ -26,7 +26,6 @@ import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.bootstrap.services.InMemoryCommandLog;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.query.PeerInstanceRecords;
 import dev.pharos.server.cluster.query.PeerUnconfirmed;
 import dev.pharos.server.cluster.raft.InProcessNetworks;
@@ -35,6 +34,7 @@ import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.fixtures.ScriptedView;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
@@ -51,6 +51,7 @@ import dev.pharos.server.spi.naming.LastChecks;
 import dev.pharos.server.spi.naming.Prober;
 import dev.pharos.server.spi.naming.SilentConnections;
 import dev.pharos.server.state.NamingStateMachine;
+import dev.pharos.server.state.StateSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -100,9 +101,8 @@ final class ServiceHistoryTest {
         final NamingStateMachine state =
                 new NamingStateMachine(
                         runtime,
-                        ComponentSettings.standard().state(),
-                        new PushDispatcher(
-                                runtime, ComponentSettings.standard().push(), PushMeter.fresh()));
+                        StateSettings.STANDARD,
+                        new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh()));
         final InstanceService instances;
         final ServiceCatalogService catalog;
         final Function<NodeId, InstanceRecords> peers;

@@ -32,6 +32,7 @@ import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.StateSettings;
 import dev.pharos.server.state.SubjectMachine;
 import java.time.Duration;
 import java.util.List;
@@ -65,20 +66,14 @@ final class ProcessMemoryBoundTest {
             new PushDispatcher(runtime, components.push(), PushMeter.fresh());
     private final ConfigStateMachine configs =
             new ConfigStateMachine(
-                    runtime,
-                    ComponentSettings.standard().state(),
-                    dispatcher,
-                    new InMemoryHistoryStore());
+                    runtime, StateSettings.STANDARD, dispatcher, new InMemoryHistoryStore());
     private final NamingStateMachine naming =
-            new NamingStateMachine(runtime, ComponentSettings.standard().state(), dispatcher);
+            new NamingStateMachine(runtime, StateSettings.STANDARD, dispatcher);
     private final StateMachines stateMachines =
             new StateMachines(
                     naming,
                     configs,
-                    SubjectMachine.of(
-                            runtime,
-                            ComponentSettings.standard().state(),
-                            Subjects.STANDARD.all()));
+                    SubjectMachine.of(runtime, StateSettings.STANDARD, Subjects.STANDARD.all()));
     private final NodeServices inside =
             NodeServices.of(
                     runtime,

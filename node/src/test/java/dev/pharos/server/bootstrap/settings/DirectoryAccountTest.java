@@ -11,6 +11,7 @@ import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.fixtures.InMemoryHistoryStore;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.spi.log.CommandLog;
@@ -19,6 +20,7 @@ import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.StateSettings;
 import dev.pharos.server.state.SubjectMachine;
 import java.time.Duration;
 import java.util.List;
@@ -32,17 +34,17 @@ final class DirectoryAccountTest {
         try (SystemRuntime runtime = new SystemRuntime((_, _) -> {})) {
             ComponentSettings components = ComponentSettings.standard();
             PushDispatcher dispatcher =
-                    new PushDispatcher(runtime, components.push(), PushMeter.fresh());
+                    new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
             StateMachines state =
                     new StateMachines(
-                            new NamingStateMachine(runtime, components.state(), dispatcher),
+                            new NamingStateMachine(runtime, StateSettings.STANDARD, dispatcher),
                             new ConfigStateMachine(
                                     runtime,
-                                    components.state(),
+                                    StateSettings.STANDARD,
                                     dispatcher,
                                     new InMemoryHistoryStore()),
                             SubjectMachine.of(
-                                    runtime, components.state(), Subjects.STANDARD.all()));
+                                    runtime, StateSettings.STANDARD, Subjects.STANDARD.all()));
             CommandLog log = new InMemoryCommandLog(runtime, state);
             LevelGate gate = new LevelGate(MemberLevels.ALONE, state);
             LoginService logins =

@@ -30,6 +30,7 @@ import dev.pharos.server.cluster.raft.storage.SegmentLogStorage;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.RaftRole;
@@ -75,9 +76,8 @@ final class HistoryCatchUpTest {
             RaftSettings settings = settings(id, folder.resolve(id.value()));
             HistoryFiles files = HistoryFiles.open(settings.member().history(), 1000);
             PushDispatcher watching =
-                    new PushDispatcher(
-                            runtime, ComponentSettings.standard().push(), PushMeter.fresh());
-            StateSettings standard = ComponentSettings.standard().state();
+                    new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
+            StateSettings standard = StateSettings.STANDARD;
             LogMeter meter = LogMeter.fresh();
             this.stateMachine = new ConfigStateMachine(runtime, standard, watching, files);
             StateMachines state =

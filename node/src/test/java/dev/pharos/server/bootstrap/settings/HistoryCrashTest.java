@@ -21,6 +21,7 @@ import dev.pharos.server.cluster.raft.storage.SegmentLogStorage;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
@@ -80,10 +81,9 @@ final class HistoryCrashTest {
             RaftSettings settings = settings(data);
             HistoryFiles files = HistoryFiles.open(settings.member().history(), 1000);
             PushDispatcher dispatcher =
-                    new PushDispatcher(
-                            runtime, ComponentSettings.standard().push(), PushMeter.fresh());
+                    new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
             LogMeter meter = LogMeter.fresh();
-            StateSettings standard = ComponentSettings.standard().state();
+            StateSettings standard = StateSettings.STANDARD;
             this.stateMachine = new ConfigStateMachine(runtime, standard, dispatcher, files);
             StateMachines state =
                     new StateMachines(

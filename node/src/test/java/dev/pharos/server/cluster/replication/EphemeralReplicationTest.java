@@ -22,7 +22,6 @@ import dev.pharos.core.replication.ReplicaState;
 import dev.pharos.core.replication.ReplicatedNamingState.AppliedCommand;
 import dev.pharos.core.replication.VersionVector;
 import dev.pharos.core.replication.WriteId;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.spi.NodeAddress;
@@ -233,7 +232,7 @@ final class EphemeralReplicationTest {
         var _ =
                 EphemeralReplication.start(
                         runtime,
-                        ComponentSettings.standard().replication(),
+                        ReplicationSettings.STANDARD,
                         new EphemeralReplication.Dependencies(
                                 _ -> CompletableFuture.failedStage(new AssertionError("asked")),
                                 half,

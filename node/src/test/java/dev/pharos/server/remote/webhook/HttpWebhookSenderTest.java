@@ -11,8 +11,6 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.service.webhook.WebhookSender.Failure;
 import dev.pharos.server.service.webhook.WebhookUrl;
-import dev.pharos.server.settings.SettingKeys;
-import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.AllowedNetworks;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -235,8 +233,7 @@ final class HttpWebhookSenderTest {
     /** Makes no connection. */
     @Test
     void refusesLinkLocalAndOwnAddressesByDefault() {
-        HttpWebhookSender standard =
-                sender(Settings.standard().of(SettingKeys.WEBHOOK_NETWORKS), 1);
+        HttpWebhookSender standard = sender(AllowedNetworks.FOR_WEBHOOKS, 1);
         for (String host :
                 List.of(
                         "169.254.1.1",

@@ -9,12 +9,13 @@ import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.fixtures.InMemoryHistoryStore;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.StateSettings;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -31,9 +32,8 @@ final class SearchCacheTest {
     private final ConfigStateMachine stateMachine =
             new ConfigStateMachine(
                     runtime,
-                    ComponentSettings.standard().state(),
-                    new PushDispatcher(
-                            runtime, ComponentSettings.standard().push(), PushMeter.fresh()),
+                    StateSettings.STANDARD,
+                    new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh()),
                     new InMemoryHistoryStore());
     private final SearchCache searches = new SearchCache(stateMachine);
 

@@ -8,12 +8,12 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.server.bootstrap.services.InMemoryCommandLog;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.fixtures.InMemoryHistoryStore;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.spi.Caller;
@@ -48,8 +48,8 @@ final class InstanceServiceTest {
 
     private final ManualRuntime runtime = new ManualRuntime();
     private final PushDispatcher dispatcher =
-            new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
-    private final StateSettings standard = ComponentSettings.standard().state();
+            new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
+    private final StateSettings standard = StateSettings.STANDARD;
     private final NamingStateMachine stateMachine =
             new NamingStateMachine(runtime, standard, dispatcher);
     private final StateMachines state =

@@ -16,10 +16,10 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.naming.PatternSubscriptionService.Difference;
 import dev.pharos.server.service.naming.PatternSubscriptionService.Limits;
@@ -29,6 +29,7 @@ import dev.pharos.server.spi.client.NameListener;
 import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.state.NamingStateMachine;
+import dev.pharos.server.state.StateSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -43,9 +44,9 @@ final class PatternSubscriptionServiceTest {
 
     private final ManualRuntime runtime = new ManualRuntime();
     private final PushDispatcher dispatcher =
-            new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
+            new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
     private final NamingStateMachine naming =
-            new NamingStateMachine(runtime, ComponentSettings.standard().state(), dispatcher);
+            new NamingStateMachine(runtime, StateSettings.STANDARD, dispatcher);
     private final AccessState accounts = new AccessState();
     private final PatternSubscriptionService<ServiceName> patterns =
             PatternSubscriptionService.ofServices(

@@ -10,15 +10,16 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.server.bootstrap.services.InMemoryCommandLog;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.fixtures.InMemoryHistoryStore;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.edit.ConfigEdit;
@@ -30,8 +31,6 @@ import dev.pharos.server.service.config.namespace.NamespaceService;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.NamingWriter;
-import dev.pharos.server.settings.SettingKeys;
-import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.MemberLevels;
@@ -40,6 +39,7 @@ import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.StateSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -55,19 +55,14 @@ final class RetentionJobTest {
     private static final Instance ONE = Instance.at(ORDERS, "10.0.0.1", 80);
     private static final ConfigKey OTHER = new ConfigKey(Namespace.PUBLIC, "g", "other");
 
-    private static final ComponentSettings COMPONENT_SETTINGS = ComponentSettings.standard();
-
     private final ManualRuntime runtime = new ManualRuntime();
     private final PushDispatcher dispatcher =
-            new PushDispatcher(runtime, COMPONENT_SETTINGS.push(), PushMeter.fresh());
+            new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
     private final ConfigStateMachine stateMachine =
             new ConfigStateMachine(
-                    runtime,
-                    ComponentSettings.standard().state(),
-                    dispatcher,
-                    new InMemoryHistoryStore());
+                    runtime, StateSettings.STANDARD, dispatcher, new InMemoryHistoryStore());
     private final NamingStateMachine naming =
-            new NamingStateMachine(runtime, ComponentSettings.standard().state(), dispatcher);
+            new NamingStateMachine(runtime, StateSettings.STANDARD, dispatcher);
     private final CommandLog log =
             new InMemoryCommandLog(runtime, new StateMachines(naming, stateMachine, List.of()));
     private final ConfigLog configWriter =
@@ -75,7 +70,7 @@ final class RetentionJobTest {
                     runtime,
                     log,
                     stateMachine,
-                    COMPONENT_SETTINGS.configMemory(),
+                    new ConfigLog.Limits("", 1 << 20, 1 << 20, 1 << 20),
                     new MemoryMonitor(new FindingRegistry(), () -> StateMemoryLimits.NONE),
                     new AccessControl(() -> AccessView.EMPTY),
                     WriteGuard.NONE);
@@ -97,7 +92,7 @@ final class RetentionJobTest {
                     naming::submit,
                     log,
                     naming,
-                    COMPONENT_SETTINGS.namingMemory(),
+                    new NamingWriter.Limits("", 1 << 20, new NamingWriter.Share("", 100)),
                     new MemoryMonitor(new FindingRegistry(), () -> StateMemoryLimits.NONE),
                     new AccessControl(() -> AccessView.EMPTY));
     private final InstanceService registering =
@@ -105,7 +100,7 @@ final class RetentionJobTest {
 
     @Test
     void removesHistoryOlderThanTheRetention() {
-        start(Settings.standard().with(SettingKeys.HISTORY_RETENTION, Duration.ofDays(30)));
+        start(new RetentionJob.Retention(Duration.ofDays(30), 100));
         publish(KEY, "first");
         runtime.pass(Duration.ofDays(20));
         publish(KEY, "second");
@@ -121,7 +116,7 @@ final class RetentionJobTest {
 
     @Test
     void keepsTheConfiguredNumberOfVersions() {
-        start(Settings.standard().with(SettingKeys.HISTORY_VERSIONS, 3));
+        start(new RetentionJob.Retention(Duration.ofDays(30), 3));
         for (int i = 0; i < 10; i++) {
             publish(KEY, "v" + i);
         }
@@ -134,7 +129,7 @@ final class RetentionJobTest {
     @Test
     void removesHistoryOnlyOnTheLeader() {
         leads = false;
-        start(Settings.standard().with(SettingKeys.HISTORY_VERSIONS, 1));
+        start(new RetentionJob.Retention(Duration.ofDays(30), 1));
         publish(KEY, "first");
         publish(KEY, "second");
         runtime.pass(HOUR);
@@ -147,8 +142,7 @@ final class RetentionJobTest {
 
     @Test
     void keepsOverridesOfAbsentInstancesForTheRetention() {
-        startOverrideJob(
-                Settings.standard().with(SettingKeys.OVERRIDE_RETENTION, Duration.ofDays(2)));
+        startOverrideJob(keptFor(Duration.ofDays(2), Duration.ofDays(2)));
         register();
         disable();
         deregister();
@@ -165,7 +159,7 @@ final class RetentionJobTest {
 
     @Test
     void forgetsAfterAMinuteThatAScriptHasDisabledAnAddress() {
-        startOverrideJob(Settings.standard());
+        startOverrideJob(InstanceOverride.Retention.STANDARD);
         register();
         disable();
         runtime.pass(HOUR);
@@ -177,7 +171,7 @@ final class RetentionJobTest {
 
     @Test
     void followsTheExpiryOfNacosAlsoForARemovedService() {
-        startOverrideJob(Settings.standard().with(SettingKeys.METADATA_EXPIRY, HOUR));
+        startOverrideJob(keptFor(Duration.ofDays(30), HOUR));
         register();
         disable();
         replaceAfter(HOUR.minusMinutes(1));
@@ -190,7 +184,7 @@ final class RetentionJobTest {
 
     @Test
     void keepsWhatAPersonHasDisabledAndNamesTheNewInstance() {
-        startOverrideJob(Settings.standard());
+        startOverrideJob(InstanceOverride.Retention.STANDARD);
         register();
         disable();
         disableInConsole();
@@ -213,7 +207,7 @@ final class RetentionJobTest {
 
     @Test
     void namesAnInstanceThatARolloutHasLeftDisabled() {
-        startOverrideJob(Settings.standard());
+        startOverrideJob(InstanceOverride.Retention.STANDARD);
         register();
         disable();
         replaceAfter(Duration.ofSeconds(1));
@@ -229,7 +223,7 @@ final class RetentionJobTest {
     /** Another instance may have the address by then. */
     @Test
     void keepsOverridesThatDisableNothingForMinutesOnly() {
-        startOverrideJob(Settings.standard());
+        startOverrideJob(InstanceOverride.Retention.STANDARD);
         register();
         registering.update(CALLER, ORDERS, ONE.withWeight(3), true).toCompletableFuture().join();
         deregister();
@@ -246,7 +240,7 @@ final class RetentionJobTest {
     /** Each service stands for another node, or for the same one after a restart. */
     @Test
     void removesNamespacesThatHaveBecomeEmpty() {
-        start(Settings.standard());
+        start(RetentionJob.Retention.STANDARD);
         Namespace dev = new Namespace("dev");
         ConfigKey key = new ConfigKey(dev, "g", "d");
         namespaces().create(CALLER, "dev", "development", "").toCompletableFuture().join();
@@ -297,9 +291,14 @@ final class RetentionJobTest {
         register();
     }
 
-    private void startOverrideJob(Settings settings) {
-        var retention = new ComponentSettings(settings).overrideRetention();
+    private void startOverrideJob(InstanceOverride.Retention retention) {
         new OverrideJob(runtime, naming, log, retention, findings, () -> leads).start();
+    }
+
+    private static InstanceOverride.Retention keptFor(Duration idle, Duration shortLived) {
+        var standard = InstanceOverride.Retention.STANDARD;
+        return new InstanceOverride.Retention(
+                idle.toMillis(), standard.graceMillis(), standard.idleMax(), shortLived.toMillis());
     }
 
     private boolean enabled() {
@@ -310,14 +309,8 @@ final class RetentionJobTest {
         return registering.view(CALLER, ORDERS).value().instances().getFirst();
     }
 
-    private void start(Settings settings) {
-        new RetentionJob(
-                        runtime,
-                        configs,
-                        namespaces(),
-                        new ComponentSettings(settings).retention(),
-                        () -> leads)
-                .start();
+    private void start(RetentionJob.Retention retention) {
+        new RetentionJob(runtime, configs, namespaces(), retention, () -> leads).start();
     }
 
     /** Returns the history contents; an update records the content before it. */

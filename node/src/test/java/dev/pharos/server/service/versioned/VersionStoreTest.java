@@ -19,11 +19,11 @@ import dev.pharos.server.api.json.ai.AgentDocuments;
 import dev.pharos.server.api.json.ai.McpDocuments;
 import dev.pharos.server.api.json.ai.McpJson;
 import dev.pharos.server.bootstrap.services.InMemoryCommandLog;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.fixtures.InMemoryHistoryStore;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.agent.AgentCard;
@@ -49,6 +49,7 @@ import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.StateSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -68,7 +69,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class VersionStoreTest {
     private static final long MEMORY = 1 << 24;
     private static final Caller CALLER = new Caller("127.0.0.1", "", "", "");
-    private static final ComponentSettings SETTINGS = ComponentSettings.standard();
+
     private static final AgentName AGENT = new AgentName(Namespace.PUBLIC, "a");
     private static final McpService.Reference SERVER =
             McpService.Reference.named(Namespace.PUBLIC, "a");
@@ -84,11 +85,11 @@ final class VersionStoreTest {
     private final AgentService agents;
 
     VersionStoreTest() {
-        var dispatcher = new PushDispatcher(runtime, SETTINGS.push(), PushMeter.fresh());
-        var naming = new NamingStateMachine(runtime, SETTINGS.state(), dispatcher);
+        var dispatcher = new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
+        var naming = new NamingStateMachine(runtime, StateSettings.STANDARD, dispatcher);
         var configs =
                 new ConfigStateMachine(
-                        runtime, SETTINGS.state(), dispatcher, new InMemoryHistoryStore());
+                        runtime, StateSettings.STANDARD, dispatcher, new InMemoryHistoryStore());
         state = new StateMachines(naming, configs, List.of());
         var gate = new LevelGate(() -> members, state);
         CommandLog log = new HoldingLog(gate.guard(new InMemoryCommandLog(runtime, state)), hold);

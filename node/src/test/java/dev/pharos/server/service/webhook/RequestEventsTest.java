@@ -17,12 +17,12 @@ import dev.pharos.core.webhook.WebhookEvent;
 import dev.pharos.core.webhook.WebhookState;
 import dev.pharos.core.webhook.WebhookView;
 import dev.pharos.server.bootstrap.services.InMemoryCommandLog;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.fixtures.InMemoryHistoryStore;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.MemberLevels.Member;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -44,9 +44,9 @@ final class RequestEventsTest {
     private static final AuditStamp BOB = new AuditStamp(new Author("bob", ""), 1);
 
     private final ManualRuntime runtime = new ManualRuntime();
-    private final StateSettings settings = ComponentSettings.standard().state();
+    private final StateSettings settings = StateSettings.STANDARD;
     private final PushDispatcher dispatcher =
-            new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
+            new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
     private final StateMachines state =
             new StateMachines(
                     new NamingStateMachine(runtime, settings, dispatcher),

@@ -59,7 +59,12 @@ public final class LockService implements AutoCloseable {
     private final Map<Long, Supplier<Caller>> callers = new ConcurrentHashMap<>();
 
     /** The default duration and the maximum duration of a lease. */
-    public record Leases(Duration standard, Duration max) {}
+    public record Leases(Duration standard, Duration max) {
+        public static final Leases STANDARD =
+                new Leases(
+                        /* standard= */ Duration.ofSeconds(30),
+                        /* max= */ Duration.ofSeconds(1800));
+    }
 
     /**
      * The parts of the cluster that locks need.

@@ -46,7 +46,9 @@ public final class PatternSubscriptionService<N> {
      * @param patterns the maximum number of distinct patterns across all clients
      * @param names the maximum number of names that a client receives for each pattern
      */
-    public record Limits(int patterns, int names) {}
+    public record Limits(int patterns, int names) {
+        public static final Limits STANDARD = new Limits(/* patterns= */ 20, /* names= */ 500);
+    }
 
     /**
      * The difference between the names that a client knows and the names that match its pattern.

@@ -27,7 +27,10 @@ public record RetentionJob(
      * @param history the maximum age of history rows
      * @param versions the maximum number of history rows for each configuration
      */
-    public record Retention(Duration history, int versions) {}
+    public record Retention(Duration history, int versions) {
+        public static final Retention STANDARD =
+                new Retention(/* history= */ Duration.ofDays(30), /* versions= */ 100);
+    }
 
     public void start() {
         runtime.every(INTERVAL, runtime.tasks(), this::run);

@@ -10,7 +10,6 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.RaftSettings;
@@ -23,6 +22,7 @@ import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.spi.log.BackupSource.Backup;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -107,7 +107,7 @@ final class DurableNodeRun implements AutoCloseable {
                         Duration.ofDays(1),
                         Duration.ofMinutes(5));
         PushDispatcher dispatcher =
-                new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
+                new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
         return new StateMachines(
                 new NamingStateMachine(runtime, settings, dispatcher),
                 new ConfigStateMachine(runtime, settings, dispatcher, past),

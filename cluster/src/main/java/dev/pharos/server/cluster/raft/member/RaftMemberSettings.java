@@ -23,6 +23,9 @@ public record RaftMemberSettings(
         Path folder,
         Duration electionTimeout,
         Duration electionDelayMax) {
+    public static final Duration STANDARD_ELECTION_TIMEOUT = Duration.ofMillis(1400);
+    public static final Duration STANDARD_ELECTION_DELAY_MAX = Duration.ofMillis(150);
+
     /**
      * Heartbeats also keep the followers current, so a long election timeout must not slow them
      * down.
