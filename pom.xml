@@ -167,6 +167,12 @@
             </dependency>
             <dependency>
                 <groupId>dev.pharos</groupId>
+                <artifactId>service</artifactId>
+                <version>${project.version}</version>
+                <type>test-jar</type>
+            </dependency>
+            <dependency>
+                <groupId>dev.pharos</groupId>
                 <artifactId>api</artifactId>
                 <version>${project.version}</version>
                 <type>test-jar</type>
@@ -438,6 +444,7 @@
                         <includes>
                             <include>**/*Test.java</include>
                             <include>**/*Laws.java</include>
+                            <include>**/*Contract.java</include>
                         </includes>
                         <excludedGroups>${tests.excluded}</excludedGroups>
                         <groups>${tests.included}</groups>

@@ -3,6 +3,7 @@ package dev.pharos.testkit.cluster;
 import java.io.File;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -13,6 +14,8 @@ import java.util.stream.Collectors;
  *     releases lack them, so tests of those releases must register only loopback addresses.
  */
 public record ServerBuild(String classpath, String main, boolean limitsNetworks) {
+    private static final Pattern OF_TESTS = Pattern.compile("testkit|test-classes|-tests\\.jar");
+
     public ServerBuild(String classpath, String main) {
         this(classpath, main, true);
     }
@@ -24,7 +27,7 @@ public record ServerBuild(String classpath, String main, boolean limitsNetworks)
                         .orElseGet(() -> System.getProperty("java.class.path"));
         return new ServerBuild(
                 Arrays.stream(own.split(File.pathSeparator))
-                        .filter(entry -> !entry.contains("testkit"))
+                        .filter(entry -> !OF_TESTS.matcher(entry).find())
                         .collect(Collectors.joining(File.pathSeparator)),
                 "dev.pharos.server.bootstrap.Main");
     }

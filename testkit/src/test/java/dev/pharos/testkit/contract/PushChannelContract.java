@@ -8,6 +8,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.fixtures.StageAwait;
 import dev.pharos.server.spi.client.ChangeEvent;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.client.PushChannel;

@@ -30,6 +30,8 @@ import dev.pharos.server.api.rpc.RpcDispatcher;
 import dev.pharos.server.api.udp.UdpSubscriptions;
 import dev.pharos.server.cluster.membership.StandaloneCluster;
 import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.fixtures.DirectCommandLog;
+import dev.pharos.server.fixtures.InMemoryHistoryStore;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.push.PushSettings;
@@ -65,11 +67,10 @@ import dev.pharos.server.spi.log.StateMemoryLimits;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
+import dev.pharos.server.state.PausableRuntime;
 import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.StateSettings;
 import dev.pharos.server.state.SubjectMachine;
-import dev.pharos.testkit.state.DirectCommandLog;
-import dev.pharos.testkit.state.HistoryMap;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -112,7 +113,7 @@ final class PushChannelFixture implements AutoCloseable {
         naming = new NamingStateMachine(runtime, StateSettings.STANDARD, dispatcher);
         ConfigStateMachine configStateMachine =
                 new ConfigStateMachine(
-                        runtime, StateSettings.STANDARD, dispatcher, new HistoryMap());
+                        runtime, StateSettings.STANDARD, dispatcher, new InMemoryHistoryStore());
         StateMachines state =
                 new StateMachines(
                         naming,

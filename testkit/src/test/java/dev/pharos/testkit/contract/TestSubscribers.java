@@ -2,6 +2,7 @@ package dev.pharos.testkit.contract;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.server.fixtures.RecordingPushChannel;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.client.ChangeEvent;
 import dev.pharos.server.spi.client.PushChannel;

@@ -16,6 +16,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.bootstrap.storage.ChangeLogCodec;
 import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.fixtures.InMemoryHistoryStore;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.push.PushSettings;
@@ -34,7 +35,6 @@ import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.LocalCopy;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.testkit.contract.DatabaseLogs;
-import dev.pharos.testkit.state.HistoryMap;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +70,8 @@ final class StorageNode implements AutoCloseable {
         StateSettings standard = StateSettings.STANDARD;
         PushDispatcher dispatcher =
                 new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
-        this.configs = new ConfigStateMachine(runtime, standard, dispatcher, new HistoryMap());
+        this.configs =
+                new ConfigStateMachine(runtime, standard, dispatcher, new InMemoryHistoryStore());
         CommitHandler handler =
                 new StateMachines(
                         new NamingStateMachine(runtime, standard, dispatcher), configs, List.of());

@@ -12,6 +12,7 @@ import dev.pharos.core.replication.EphemeralSnapshot;
 import dev.pharos.core.replication.ReplicaState;
 import dev.pharos.core.replication.ReplicatedEntry;
 import dev.pharos.core.replication.VersionVector;
+import dev.pharos.server.fixtures.VirtualTime;
 import dev.pharos.server.spi.naming.Prober;
 import dev.pharos.testkit.simulation.SimClient.Wanted;
 import dev.pharos.testkit.simulation.SimNode.Folder;

@@ -9,6 +9,7 @@ import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.HealthCheckState.Result;
+import dev.pharos.server.fixtures.VirtualTime;
 import dev.pharos.server.spi.naming.Prober;
 import dev.pharos.server.spi.naming.SilentConnections;
 import dev.pharos.testkit.simulation.SimNode.Folder;

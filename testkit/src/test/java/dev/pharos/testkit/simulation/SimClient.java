@@ -5,6 +5,7 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.replication.VersionVector;
+import dev.pharos.server.fixtures.VirtualTime;
 import dev.pharos.server.service.naming.HeartbeatRequest;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.spi.Caller;

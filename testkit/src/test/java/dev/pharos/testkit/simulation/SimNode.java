@@ -15,6 +15,10 @@ import dev.pharos.core.replication.VersionVector;
 import dev.pharos.server.cluster.replication.EphemeralReplication;
 import dev.pharos.server.cluster.replication.ReplicationSettings;
 import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.fixtures.DirectCommandLog;
+import dev.pharos.server.fixtures.InMemoryHistoryStore;
+import dev.pharos.server.fixtures.SimulatedRuntime;
+import dev.pharos.server.fixtures.VirtualTime;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.push.PushSettings;
@@ -33,8 +37,6 @@ import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.StateSettings;
-import dev.pharos.testkit.state.DirectCommandLog;
-import dev.pharos.testkit.state.HistoryMap;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -93,7 +95,7 @@ final class SimNode {
                 new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
         this.stateMachine = new NamingStateMachine(runtime, settings, dispatcher);
         ConfigStateMachine configs =
-                new ConfigStateMachine(runtime, settings, dispatcher, new HistoryMap());
+                new ConfigStateMachine(runtime, settings, dispatcher, new InMemoryHistoryStore());
         stateMachine
                 .replica()
                 .joinCluster(NodeIncarnation.of(id, folder.starts() + 1, time.nanos()));

@@ -7,6 +7,7 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.Instance;
+import dev.pharos.server.fixtures.VirtualTime;
 import dev.pharos.server.service.naming.HeartbeatRequest;
 import java.time.Duration;
 import java.util.List;

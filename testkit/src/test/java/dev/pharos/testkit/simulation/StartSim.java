@@ -3,6 +3,7 @@ package dev.pharos.testkit.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.server.fixtures.VirtualTime;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package dev.pharos.testkit.subject;
 
-import static dev.pharos.testkit.contract.StageAwait.answer;
+import static dev.pharos.server.fixtures.StageAwait.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

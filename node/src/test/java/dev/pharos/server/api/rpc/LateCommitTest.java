@@ -8,7 +8,7 @@ import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.bootstrap.node.NodeComponents;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
-import dev.pharos.server.cluster.DelayedBarrierLog;
+import dev.pharos.server.fixtures.DelayedBarrierLog;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.store.ConfigHistoryStore;

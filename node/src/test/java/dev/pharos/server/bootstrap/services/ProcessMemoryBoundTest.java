@@ -16,6 +16,7 @@ import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.fixtures.InMemoryCommandLog;
 import dev.pharos.server.fixtures.InMemoryHistoryStore;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.PushMeter;

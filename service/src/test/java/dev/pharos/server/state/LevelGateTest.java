@@ -1,0 +1,88 @@
+package dev.pharos.server.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.core.access.AccessCommand;
+import dev.pharos.core.access.AccessState;
+import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.config.Author;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.fixtures.DelayedBarrierLog;
+import dev.pharos.server.fixtures.InMemoryCommandLog;
+import dev.pharos.server.fixtures.InMemoryHistoryStore;
+import dev.pharos.server.fixtures.ManualRuntime;
+import dev.pharos.server.metrics.PushMeter;
+import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
+import dev.pharos.server.spi.log.CommandLog;
+import dev.pharos.server.spi.log.MemberLevels.Member;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+final class LevelGateTest {
+    private final ManualRuntime runtime = new ManualRuntime();
+    private final StateSettings settings = StateSettings.STANDARD;
+    private final PushDispatcher dispatcher =
+            new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
+    private final StateMachines state =
+            new StateMachines(
+                    new NamingStateMachine(runtime, settings, dispatcher),
+                    new ConfigStateMachine(
+                            runtime, settings, dispatcher, new InMemoryHistoryStore()),
+                    SubjectMachine.of(runtime, settings, List.of(AccessState.SUBJECT)));
+
+    @Test
+    void refusesForAMemberThatTheNodeLearnsOfWhileItCatchesUp() {
+        List<Member> members = new ArrayList<>();
+        CompletableFuture<Void> caughtUp = new CompletableFuture<>();
+        CommandLog log =
+                new DelayedBarrierLog(new InMemoryCommandLog(runtime, state), () -> caughtUp);
+        var command =
+                new AccessCommand.CreateUser("ann", "hash", new Author("nacos", "127.0.0.1"), 1);
+
+        var appended =
+                new LevelGate(() -> members, state)
+                        .guard(log)
+                        .append(command)
+                        .toCompletableFuture();
+        members.add(new Member("b:8848", OptionalInt.of(FeatureLevel.FIRST.number())));
+        caughtUp.complete(null);
+
+        assertThat(appended).isCompletedExceptionally();
+        assertThat(appended.exceptionNow()).hasMessageContaining("b:8848 runs an earlier release");
+        assertThat(state.level()).hasValue(FeatureLevel.FIRST.number());
+    }
+
+    @Test
+    void storesEnglishTextsUntilAllMembersReadCodes() {
+        List<Member> members =
+                new ArrayList<>(
+                        List.of(new Member("b:8848", OptionalInt.of(FeatureLevel.LINKS.number()))));
+        CommandLog log =
+                new LevelGate(() -> members, state).guard(new InMemoryCommandLog(runtime, state));
+        Author author = new Author("nacos", "127.0.0.1");
+        String code = new Phrase("clear the login report").encode();
+        Consumer<String> change =
+                user -> {
+                    var _ =
+                            log.append(
+                                    new AccessCommand.Coded(
+                                            new AccessCommand.CreateUser(user, "hash", author, 1)));
+                    var _ = log.append(new AccessCommand.RecordChange(code, author, 1));
+                };
+
+        change.accept("ann");
+        assertThat(state.level()).hasValue(FeatureLevel.ACCOUNTS.number());
+        members.set(0, new Member("b:8848", OptionalInt.of(FeatureLevel.CODED_TEXTS.number())));
+        change.accept("bob");
+
+        assertThat(state.level()).hasValue(FeatureLevel.CODED_TEXTS.number());
+        assertThat(state.of(AccessState.SUBJECT).view().audit().values())
+                .map(entry -> Phrase.decode(entry.stored()).chinese())
+                .containsExactly("create user ann", "clear the login report", "创建用户 bob", "清空鉴权报告");
+    }
+}
