@@ -17,17 +17,17 @@
     </licenses>
 
     <modules>
-        <module>core</module>
-        <module>spi</module>
-        <module>support</module>
-        <module>cluster</module>
-        <module>storage</module>
-        <module>service</module>
-        <module>api</module>
-        <module>remote</module>
-        <module>node</module>
-        <module>cli</module>
-        <module>server</module>
+        <module>server/core</module>
+        <module>server/spi</module>
+        <module>server/support</module>
+        <module>server/cluster</module>
+        <module>server/storage</module>
+        <module>server/service</module>
+        <module>server/api</module>
+        <module>server/remote</module>
+        <module>server/node</module>
+        <module>server/cli</module>
+        <module>distribution</module>
         <module>testkit/clients</module>
         <module>testkit</module>
         <module>bench</module>
@@ -566,6 +566,7 @@
                     <java>
                         <includes>
                             <include>*/src/**/*.java</include>
+                            <include>server/*/src/**/*.java</include>
                             <include>testkit/clients/driver/**/*.java</include>
                             <include>examples/*/*/src/**/*.java</include>
                         </includes>
@@ -598,16 +599,16 @@
                         <configuration>
                             <configLocation>${project.basedir}/.mvn/checkstyle.xml</configLocation>
                             <sourceDirectories>
-                                <sourceDirectory>core/src</sourceDirectory>
-                                <sourceDirectory>spi/src</sourceDirectory>
-                                <sourceDirectory>support/src</sourceDirectory>
-                                <sourceDirectory>cluster/src</sourceDirectory>
-                                <sourceDirectory>storage/src</sourceDirectory>
-                                <sourceDirectory>service/src</sourceDirectory>
-                                <sourceDirectory>api/src</sourceDirectory>
-                                <sourceDirectory>remote/src</sourceDirectory>
-                                <sourceDirectory>node/src</sourceDirectory>
-                                <sourceDirectory>cli/src</sourceDirectory>
+                                <sourceDirectory>server/core/src</sourceDirectory>
+                                <sourceDirectory>server/spi/src</sourceDirectory>
+                                <sourceDirectory>server/support/src</sourceDirectory>
+                                <sourceDirectory>server/cluster/src</sourceDirectory>
+                                <sourceDirectory>server/storage/src</sourceDirectory>
+                                <sourceDirectory>server/service/src</sourceDirectory>
+                                <sourceDirectory>server/api/src</sourceDirectory>
+                                <sourceDirectory>server/remote/src</sourceDirectory>
+                                <sourceDirectory>server/node/src</sourceDirectory>
+                                <sourceDirectory>server/cli/src</sourceDirectory>
                                 <sourceDirectory>testkit/src</sourceDirectory>
                                 <sourceDirectory>testkit/clients/driver</sourceDirectory>
                                 <sourceDirectory>bench/src</sourceDirectory>

@@ -20,7 +20,7 @@
         <dependency>
             <!-- Some tests run the distribution, so it must be packed first. -->
             <groupId>dev.pharos</groupId>
-            <artifactId>server</artifactId>
+            <artifactId>distribution</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
             <scope>test</scope>

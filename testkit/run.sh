@@ -10,7 +10,7 @@ BIN=$PWD/bin
 # summarize [named]: prints the counts, and with an argument also the skipped and the failed tests.
 # It reads the XML reports, because Surefire's text reports omit classes that only have nested tests.
 summarize() {
-    find ./*/target -maxdepth 2 -path '*/target/surefire-reports/TEST-*.xml' -exec cat {} + |
+    find server/*/target testkit/target -maxdepth 2 -path '*/target/surefire-reports/TEST-*.xml' -exec cat {} + |
         awk -v named="${1:-}" -f testkit/summary.awk
 }
 
@@ -36,7 +36,7 @@ phrase "building and testing; all main tests take 15 to 25 minutes on two cores"
 # Otherwise reports of deleted tests would be counted.
 tables='testkit/target/clients.txt testkit/target/fault-run/table.md'
 # shellcheck disable=SC2086
-rm -rf ./*/target/surefire-reports $tables
+rm -rf server/*/target/surefire-reports testkit/target/surefire-reports $tables
 show_progress &
 progress=$!
 trap 'kill $progress 2>/dev/null || :' EXIT

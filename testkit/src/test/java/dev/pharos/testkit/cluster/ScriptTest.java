@@ -48,7 +48,7 @@ final class ScriptTest {
                 copy(TOP.relativize(file).toString());
             }
         }
-        for (String module : List.of("core", "node")) {
+        for (String module : List.of("server/core", "server/node")) {
             Files.createDirectories(top.resolve(module).resolve("src/main"));
             copy(module + "/pom.xml");
         }
@@ -56,7 +56,7 @@ final class ScriptTest {
         copy("console/index.html");
         copy("console/package-lock.json");
         Files.createDirectory(top.resolve(".mvn"));
-        Path built = Files.createDirectories(top.resolve("server/target/node"));
+        Path built = Files.createDirectories(top.resolve("distribution/target/node"));
         writeJar(built.resolve("node.jar"));
         Files.createFile(built.resolve("built"));
     }

@@ -123,7 +123,7 @@ record UnpackedDistribution(Path folder) {
 
     /** Returns the archive that the build has made. */
     static Path packed() throws IOException {
-        Path made = Repository.top().resolve("server/target");
+        Path made = Repository.top().resolve("distribution/target");
         try (Stream<Path> files = Files.list(made)) {
             return files.filter(file -> file.toString().endsWith(".tar.gz"))
                     .max(Comparator.naturalOrder())

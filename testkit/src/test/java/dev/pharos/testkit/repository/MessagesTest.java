@@ -43,7 +43,7 @@ final class MessagesTest {
     private static final String CLI = "dev.pharos.server.cli.config";
 
     private static final Path TRANSLATIONS =
-            Repository.top().resolve("core/src/main/resources/translations");
+            Repository.top().resolve("server/core/src/main/resources/translations");
 
     /** The names that Chinese texts use unchanged. */
     private static final Set<String> NAMES =
@@ -160,8 +160,8 @@ final class MessagesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "core/src/main/resources/translations/zh/messages.po",
-                "cli/src/main/resources/translations/zh/help.po",
+                "server/core/src/main/resources/translations/zh/messages.po",
+                "server/cli/src/main/resources/translations/zh/help.po",
                 "bin/translations/zh.po",
                 "console/src/translations/zh.po"
             })

@@ -31,9 +31,8 @@ public final class Repository {
 
     /** Returns the folders with the Java code of the product, one for each module. */
     static List<Path> productSources() throws IOException {
-        try (Stream<Path> modules = Files.list(top())) {
-            return modules.filter(one -> !one.endsWith("testkit") && !one.endsWith("bench"))
-                    .map(one -> one.resolve("src/main/java"))
+        try (Stream<Path> modules = Files.list(top().resolve("server"))) {
+            return modules.map(one -> one.resolve("src/main/java"))
                     .filter(Files::isDirectory)
                     .sorted()
                     .toList();
