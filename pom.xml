@@ -28,6 +28,7 @@
         <module>server/node</module>
         <module>server/cli</module>
         <module>distribution</module>
+        <module>testkit/runner</module>
         <module>testkit/clients</module>
         <module>testkit</module>
         <module>bench</module>
@@ -89,16 +90,12 @@
             -XepOpt:NullAway:AnnotatedPackages=dev.pharos
             -XepOpt:NullAway:JSpecifyMode=true
         </errorprone.flags>
-        <classes.folder>classes</classes.folder>
-        <!-- JUnit tags that `verify` excludes. `pending` marks tests of missing features. -->
+        <!-- The profile "checks" changes these two values. -->
+        <build.folder>target</build.folder>
+        <checks.phase>none</checks.phase>
+
+        <!-- `all` marks long tests, and `pending` marks tests of missing features. -->
         <tests.excluded>all,pending</tests.excluded>
-        <tests.included />
-        <!-- Whether tests repeat their faults more often. -->
-        <tests.long>false</tests.long>
-        <!-- Number of testkit classes that run at once. It is lower with the long tests, because they need more CPU. -->
-        <tests.classes>9</tests.classes>
-        <!-- Only long tests gain from optimized code. -->
-        <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     </properties>
 
     <dependencyManagement>
@@ -398,7 +395,7 @@
     </dependencyManagement>
 
     <build>
-        <outputDirectory>${project.build.directory}/${classes.folder}</outputDirectory>
+        <directory>${project.basedir}/${build.folder}</directory>
         <pluginManagement>
             <plugins>
                 <plugin>
@@ -418,23 +415,7 @@
                         <compilerArgs>
                             <arg>-Xlint:all,-processing</arg>
                             <arg>-Werror</arg>
-                            <arg>-XDcompilePolicy=simple</arg>
-                            <arg>--should-stop=ifError=FLOW</arg>
-                            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                            <arg>${errorprone.flags}</arg>
                         </compilerArgs>
-                        <annotationProcessorPaths>
-                            <path>
-                                <groupId>com.google.errorprone</groupId>
-                                <artifactId>error_prone_core</artifactId>
-                                <version>${errorprone.version}</version>
-                            </path>
-                            <path>
-                                <groupId>com.uber.nullaway</groupId>
-                                <artifactId>nullaway</artifactId>
-                                <version>${nullaway.version}</version>
-                            </path>
-                        </annotationProcessorPaths>
                     </configuration>
                 </plugin>
                 <plugin>
@@ -447,10 +428,7 @@
                             <include>**/*Contract.java</include>
                         </includes>
                         <excludedGroups>${tests.excluded}</excludedGroups>
-                        <groups>${tests.included}</groups>
-                        <!-- All nodes of one JVM share the election timer of the Raft library. A node that stops during a
-                             pre-vote can block one of its threads for good, so the timer needs spare threads. -->
-                        <argLine>-Xmx768m -XX:+UseSerialGC -Djraft.timer.global_election_timer_workers=64 ${tests.compiler} -Dtests.long=${tests.long} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+                        <argLine>"@${maven.multiModuleProjectDirectory}/testkit/jvm.args"</argLine>
                         <trimStackTrace>false</trimStackTrace>
                         <!-- Tests that run the scripts expect English, whatever the contributor's locale is. -->
                         <environmentVariables>
@@ -567,6 +545,7 @@
                         <includes>
                             <include>*/src/**/*.java</include>
                             <include>server/*/src/**/*.java</include>
+                            <include>testkit/runner/src/**/*.java</include>
                             <include>testkit/clients/driver/**/*.java</include>
                             <include>examples/*/*/src/**/*.java</include>
                         </includes>
@@ -579,7 +558,7 @@
                 <executions>
                     <execution>
                         <id>format</id>
-                        <phase>validate</phase>
+                        <phase>${checks.phase}</phase>
                         <goals>
                             <goal>check</goal>
                         </goals>
@@ -592,7 +571,7 @@
                 <executions>
                     <execution>
                         <id>style</id>
-                        <phase>validate</phase>
+                        <phase>${checks.phase}</phase>
                         <goals>
                             <goal>check</goal>
                         </goals>
@@ -611,6 +590,7 @@
                                 <sourceDirectory>server/cli/src</sourceDirectory>
                                 <sourceDirectory>testkit/src</sourceDirectory>
                                 <sourceDirectory>testkit/clients/driver</sourceDirectory>
+                                <sourceDirectory>testkit/runner/src</sourceDirectory>
                                 <sourceDirectory>bench/src</sourceDirectory>
                                 <sourceDirectory>examples</sourceDirectory>
                             </sourceDirectories>
@@ -622,52 +602,40 @@
     </build>
 
     <profiles>
-        <!-- For ./pharos start and package, which build without the checks. The classes get a folder
-             of their own, so that the next run of the tests still checks the sources. -->
+        <!-- For ./pharos check. It has its own build folder, so that it can run beside the tests. -->
         <profile>
-            <id>unchecked</id>
+            <id>checks</id>
             <properties>
-                <errorprone.flags>-proc:none</errorprone.flags>
-                <classes.folder>unchecked-classes</classes.folder>
-                <spotless.check.skip>true</spotless.check.skip>
-                <checkstyle.skip>true</checkstyle.skip>
+                <build.folder>target/checks</build.folder>
+                <checks.phase>validate</checks.phase>
             </properties>
-        </profile>
-        <profile>
-            <!-- Only compiler, style, architecture and unit tests. -->
-            <id>quick</id>
-            <properties>
-                <assembly.skipAssembly>true</assembly.skipAssembly>
-            </properties>
-        </profile>
-        <profile>
-            <!-- Only the tests with official clients. -->
-            <id>clients</id>
-            <properties>
-                <skipTests>true</skipTests>
-                <assembly.skipAssembly>true</assembly.skipAssembly>
-            </properties>
-        </profile>
-        <profile>
-            <!-- Also tests tagged "all": long ones, and those with special requirements. -->
-            <id>all</id>
-            <properties>
-                <tests.excluded>pending</tests.excluded>
-                <tests.long>true</tests.long>
-                <tests.classes>4</tests.classes>
-                <tests.compiler />
-            </properties>
-        </profile>
-        <profile>
-            <!-- Only tests tagged "all". -->
-            <id>faults</id>
-            <properties>
-                <tests.excluded>pending</tests.excluded>
-                <tests.long>true</tests.long>
-                <tests.classes>4</tests.classes>
-                <tests.compiler />
-                <tests.included>all</tests.included>
-            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <configuration>
+                            <compilerArgs combine.children="append">
+                                <arg>-XDcompilePolicy=simple</arg>
+                                <arg>--should-stop=ifError=FLOW</arg>
+                                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                                <arg>${errorprone.flags}</arg>
+                            </compilerArgs>
+                            <annotationProcessorPaths>
+                                <path>
+                                    <groupId>com.google.errorprone</groupId>
+                                    <artifactId>error_prone_core</artifactId>
+                                    <version>${errorprone.version}</version>
+                                </path>
+                                <path>
+                                    <groupId>com.uber.nullaway</groupId>
+                                    <artifactId>nullaway</artifactId>
+                                    <version>${nullaway.version}</version>
+                                </path>
+                            </annotationProcessorPaths>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
     </profiles>
 </project>

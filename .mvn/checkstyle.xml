@@ -30,7 +30,7 @@
     <!-- Standard output is what a command line is for; tests and benchmarks print measurements. -->
     <module name="SuppressionSingleFilter">
         <property name="id" value="console" />
-        <property name="files" value="[\\/](Cli|Demo|Shutdown)?Main\.java$|[\\/](bench|testkit)[\\/](src|clients)[\\/]" />
+        <property name="files" value="[\\/](Cli|Demo|Shutdown)?Main\.java$|[\\/](bench|testkit|runner)[\\/](src|clients)[\\/]" />
     </module>
     <!-- A server may pause between two looks, and a benchmark lasts as long as it is told to. -->
     <module name="SuppressionSingleFilter">
@@ -53,17 +53,13 @@
         <module name="StaticVariableName" />
         <module name="MemberName" />
         <module name="RecordComponentName" />
-        <module name="MethodName" />
         <module name="ParameterName" />
         <module name="LambdaParameterName" />
         <module name="LocalVariableName" />
         <module name="PatternVariableName" />
-        <module name="MatchXpath">
-            <property name="id" value="accessorName" />
-            <property name="query"
-                value="//METHOD_DEF[matches(IDENT/@text, '^get[A-Z]')
-                    and not(MODIFIERS/ANNOTATION/IDENT[@text = 'Override'])]" />
-            <message key="matchxpath.match" value="Name an accessor without ''get''." />
+        <module name="MethodName">
+            <property name="format" value="^(?!get[A-Z])[a-z][a-zA-Z0-9]*$" />
+            <message key="name.invalidPattern" value="Name a method in lowerCamelCase, without ''get''." />
         </module>
 
         <module name="AvoidStarImport" />
@@ -76,31 +72,29 @@
             <message key="todo.match" value="Do it now, or file an issue." />
         </module>
 
-        <module name="MatchXpath">
+        <module name="RegexpSinglelineJava">
             <property name="id" value="finalClass" />
-            <property name="query"
-                value="//CLASS_DEF[not(MODIFIERS/(FINAL | LITERAL_SEALED | LITERAL_NON_SEALED))]" />
-            <message key="matchxpath.match" value="Make the class final or sealed." />
+            <property name="format" value="^ *((public|protected|private|static|abstract) )*class " />
+            <property name="ignoreComments" value="true" />
+            <property name="message" value="Make the class final or sealed." />
         </module>
-        <module name="MatchXpath">
+        <module name="RegexpSinglelineJava">
             <property name="id" value="staticArray" />
-            <property name="query"
-                value="//(ASSIGN | PLUS_ASSIGN | MINUS_ASSIGN | INC | DEC | POST_INC | POST_DEC)
-                    /*[1][self::INDEX_OP and IDENT/@text = //VARIABLE_DEF[
-                        MODIFIERS/LITERAL_STATIC and TYPE/ARRAY_DECLARATOR]/IDENT/@text]" />
-            <message key="matchxpath.match" value="Do not write to a static array." />
+            <property name="format" value="\b[A-Z][A-Z0-9_]*\[[^=]*\]( [-+]?=( |$)|\+\+|--)|(\+\+|--)[A-Z][A-Z0-9_]*\[" />
+            <property name="ignoreComments" value="true" />
+            <property name="message" value="Do not write to a static array." />
         </module>
-        <module name="MatchXpath">
+        <module name="RegexpSinglelineJava">
             <property name="id" value="console" />
-            <property name="query"
-                value="//DOT[IDENT[1]/@text = 'System' and IDENT[2]/@text = ('out', 'err')]" />
-            <message key="matchxpath.match" value="Use a logger." />
+            <property name="format" value="\bSystem\.(out|err)\b" />
+            <property name="ignoreComments" value="true" />
+            <property name="message" value="Use a logger." />
         </module>
-        <module name="MatchXpath">
+        <module name="RegexpSinglelineJava">
             <property name="id" value="sleep" />
-            <property name="query"
-                value="//METHOD_CALL[(IDENT | DOT/IDENT)/@text = ('sleep', 'parkNanos', 'parkUntil')]" />
-            <message key="matchxpath.match" value="Wait for a condition, with Awaitility." />
+            <property name="format" value="(?&lt;!void )\b(sleep|parkNanos|parkUntil)\(" />
+            <property name="ignoreComments" value="true" />
+            <property name="message" value="Wait for a condition, with Awaitility." />
         </module>
     </module>
 </module>

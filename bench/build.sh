@@ -10,7 +10,7 @@ if [ ! -f "$lib/built" ] || [ -n "$(find "$top/bench/pom.xml" "$top/bench/src" \
     "$top/pom.xml" -newer "$lib/built" | head -n 1)" ]; then
     echo "building the load driver ..."
     rm -rf "$lib" # jars of another version
-    "$top/.mvn/run" -q -pl bench -am -Punchecked -Dmaven.test.skip=true package \
+    "$top/.mvn/run" -q -pl bench -am -Dmaven.test.skip=true package \
         dependency:copy-dependencies -DincludeScope=runtime "-DoutputDirectory=$lib"
     touch "$lib/built"
 fi
@@ -18,17 +18,15 @@ fi
 export SERVER_ADDRESS=127.0.0.1
 # The workloads register made-up addresses, which a node must never contact.
 export PHAROS_REGISTRY_ALLOWED_NETWORKS=127.0.0.0/8,::1
-# The first start builds the node, so that the build time is not part of any measurement.
+# Builds the node and its class caches, so that the build time is not part of any measurement.
 echo "preparing a node, which takes minutes if its sources have changed ..."
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 trap 'exit 130' INT TERM
-"$top/pharos" start --background --data "$folder/first" --port 20846 >"$folder/build.log" 2>&1 ||
-    { cat "$folder/build.log" >&2; exit 1; }
-"$top/pharos" stop --data "$folder/first" >/dev/null
+"$top/pharos" optimize
 
 drive() {
     "$JAVA_HOME/bin/java" "-Xms${driver_heap:-512m}" "-Xmx${driver_heap:-512m}" -XX:+UseSerialGC \
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-        -cp "$top/bench/target/unchecked-classes:$lib/*" "$@"
+        -cp "$top/bench/target/classes:$lib/*" "$@"
 }

@@ -23,4 +23,4 @@ if [ ! -f node_modules/.package-lock.json ] ||
 fi
 npm run build
 # Maven only adds files there.
-rm -rf ../server/api/target/classes/console ../server/api/target/unchecked-classes/console
+rm -rf ../server/api/target/classes/console

@@ -76,58 +76,10 @@
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <includes>
-                        <include>**/*Test.java</include>
-                        <include>**/*Laws.java</include>
-                        <include>**/*Contract.java</include>
-                        <include>**/*Sim.java</include>
-                        <include>**/*Golden.java</include>
-                        <include>**/*ClientIT.java</include>
-                        <include>**/*FaultIT.java</include>
-                    </includes>
-                    <systemPropertyVariables>
-                        <junit.jupiter.execution.parallel.config.fixed.parallelism>${tests.classes}</junit.jupiter.execution.parallel.config.fixed.parallelism>
-                        <junit.jupiter.execution.parallel.config.fixed.max-pool-size>${tests.classes}</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
-                    </systemPropertyVariables>
+                    <includes combine.self="override" />
+                    <includesFile>${project.basedir}/parts/main.txt</includesFile>
                 </configuration>
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <profile>
-            <id>clients</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-surefire-plugin</artifactId>
-                        <configuration>
-                            <skipTests>false</skipTests>
-                            <includes combine.self="override">
-                                <include>**/*ClientIT.java</include>
-                            </includes>
-                            <systemPropertyVariables>
-                                <tests.clients>true</tests.clients>
-                            </systemPropertyVariables>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
-            <id>quick</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-surefire-plugin</artifactId>
-                        <configuration>
-                            <includes combine.self="override">
-                                <include>**/repository/*Test.java</include>
-                            </includes>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-    </profiles>
 </project>

@@ -112,11 +112,5 @@
                 <module>nacos-3.2</module>
             </modules>
         </profile>
-        <profile>
-            <id>faults</id>
-            <modules>
-                <module>nacos-3.2</module>
-            </modules>
-        </profile>
     </profiles>
 </project>

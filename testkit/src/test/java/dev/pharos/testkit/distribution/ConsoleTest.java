@@ -35,7 +35,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -43,8 +42,8 @@ import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * The web console: its sources are checked, and a Chromium uses it at nodes of the distribution.
- * The steps in the browser are in {@code console/tests}.
+ * The web console: its unit tests run, and a Chromium uses it at nodes of the distribution. The
+ * steps in the browser are in {@code console/tests}.
  */
 @Execution(ExecutionMode.CONCURRENT)
 // Chromium fails its open requests when a network interface of the machine comes or goes.
@@ -57,13 +56,9 @@ final class ConsoleTest {
             "command -v chromium-headless-shell || command -v chromium || command -v google-chrome";
 
     @Test
-    @DisabledIfSystemProperty(
-            named = "console.checked",
-            matches = "true",
-            disabledReason = ".ci/run runs them beside the tests")
-    void sourcesPassTheirChecks() throws Exception {
+    void passesItsUnitTests() throws Exception {
         assumeBuilt("node_modules");
-        run(Map.of(), List.of("npm", "run", "check"));
+
         run(Map.of(), List.of("npm", "test"));
     }
 

@@ -124,10 +124,15 @@ record UnpackedDistribution(Path folder) {
     /** Returns the archive that the build has made. */
     static Path packed() throws IOException {
         Path made = Repository.top().resolve("distribution/target");
-        try (Stream<Path> files = Files.list(made)) {
+        try (Stream<Path> files = Files.list(Files.createDirectories(made))) {
             return files.filter(file -> file.toString().endsWith(".tar.gz"))
                     .max(Comparator.naturalOrder())
-                    .orElseThrow(() -> new IOException("no distribution in " + made));
+                    .orElseThrow(
+                            () ->
+                                    new IOException(
+                                            "no distribution in "
+                                                    + made
+                                                    + "; run ./mvnw package -DskipTests"));
         }
     }
 
