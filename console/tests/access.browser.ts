@@ -62,8 +62,7 @@ test('no password is offered for a user of a directory', async () => {
   });
   await page.goto(`${url}#/access`);
   await page.reload();
-  const change = (row: string) =>
-    page.getByRole('row', { name: row }).getByRole('button', { name: 'New password' });
+  const change = (row: string) => page.getByRole('row', { name: row }).getByRole('button', { name: 'New password' });
   await change('rita').waitFor();
   await page.getByRole('row', { name: 'LDAP_dora' }).waitFor();
   expect(await change('LDAP_dora').count()).toBe(0);
@@ -76,16 +75,12 @@ test('no password is offered for a user of a directory', async () => {
 test('nothing is offered for deletion that would stay', async () => {
   await createNamespace('vacant');
   const page = await open('access');
-  const remove = (row: string) =>
-    page.getByRole('row', { name: row }).getByRole('button', { name: 'Delete' });
+  const remove = (row: string) => page.getByRole('row', { name: row }).getByRole('button', { name: 'Delete' });
   await remove('rita').waitFor();
   await page.getByRole('row', { name: 'nacos Administrator' }).waitFor();
   expect(await remove('nacos').count()).toBe(0);
   await page.getByRole('tab', { name: 'Roles' }).click();
-  await page
-    .getByRole('row', { name: 'role-of-rita' })
-    .getByRole('button', { name: 'Revoke' })
-    .waitFor();
+  await page.getByRole('row', { name: 'role-of-rita' }).getByRole('button', { name: 'Revoke' }).waitFor();
 
   await page.getByRole('link', { name: 'Namespaces' }).click();
   await remove('audited').click();

@@ -31,9 +31,7 @@ const publishServer = (method: string, version: string, tool: string) =>
       remoteServerConfig: { exportPath: '/sse' },
     }),
     toolSpecification: JSON.stringify({
-      tools: [
-        { name: tool, description: { odd: 1 }, inputSchema: { properties: { city: { type: 'string' } } } },
-      ],
+      tools: [{ name: tool, description: { odd: 1 }, inputSchema: { properties: { city: { type: 'string' } } } }],
     }),
     endpointSpecification: '{"type":"DIRECT","data":{"address":"127.0.0.1","port":"7001"}}',
   });
@@ -104,8 +102,7 @@ test('shows a card as text, and follows its endpoints', async () => {
 const MCP = 'v3/console/ai/mcp';
 const A2A = 'v3/console/ai/a2a';
 
-const fill = (page: Page, label: string, value: string) =>
-  dialog(page).getByLabel(label, { exact: true }).fill(value);
+const fill = (page: Page, label: string, value: string) => dialog(page).getByLabel(label, { exact: true }).fill(value);
 
 async function finish(page: Page, name: string) {
   await answer(page, name);

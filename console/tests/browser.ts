@@ -13,13 +13,11 @@ export interface TestNode {
 const SCREENSHOTS = new URL('../screenshots/', import.meta.url).pathname;
 
 /** Returns the nodes that the environment names. */
-export const nodes = (): TestNode[] =>
-  JSON.parse(process.env['PHAROS_NODES'] ?? '[]') as TestNode[];
+export const nodes = (): TestNode[] => JSON.parse(process.env['PHAROS_NODES'] ?? '[]') as TestNode[];
 
 /** Starts the Chromium on the PATH, without its own traffic; the headless shell needs less CPU. */
 export function openBrowser(): Promise<Browser> {
-  const search =
-    'command -v chromium-headless-shell || command -v chromium || command -v google-chrome';
+  const search = 'command -v chromium-headless-shell || command -v chromium || command -v google-chrome';
   const found = execFileSync('sh', ['-c', search]);
   return chromium.launch({
     executablePath: found.toString().trim(),

@@ -51,7 +51,10 @@ test('the page of another node shows the new leader, and then the lost majority'
   await page.goto(`${other.url}#/cluster`);
   const shown = page.locator('tr:has([data-role=LEADER]) .address');
   const release = await page.locator('.side .release').innerText();
-  await page.getByRole('cell', { name: release.replace('Pharos ', ''), exact: true }).first().waitFor();
+  await page
+    .getByRole('cell', { name: release.replace('Pharos ', ''), exact: true })
+    .first()
+    .waitFor();
   await shown.waitFor();
   await page.locator('[data-connection=live]').waitFor();
   // Each node shows its memory and its disk.
@@ -69,10 +72,7 @@ test('the page of another node shows the new leader, and then the lost majority'
 
   // The port of the surviving node stands for a provider that is healthy.
   const provider = `serviceName=db&ip=127.0.0.1&port=${new URL(other.url).port}&ephemeral=false`;
-  await vi.waitUntil(
-    async () => (await fetch(`${other.url}v1/ns/instance?${provider}`, { method: 'POST' })).ok,
-    WAIT,
-  );
+  await vi.waitUntil(async () => (await fetch(`${other.url}v1/ns/instance?${provider}`, { method: 'POST' })).ok, WAIT);
 
   await vi.waitUntil(async () => {
     const config = 'dataId=outage.txt&group=DEFAULT_GROUP&content=before';

@@ -33,11 +33,7 @@ export async function registerOverGrpc(
   further: [type: string, body: object][] = [],
   ending: 'orderly' | 'broken' = 'orderly',
 ) {
-  const { nodes } = await data<{ nodes: { grpcPort: number }[] }>(
-    'GET',
-    'v3/console/ops/cluster',
-    {},
-  );
+  const { nodes } = await data<{ nodes: { grpcPort: number }[] }>('GET', 'v3/console/ops/cluster', {});
   const socket = createConnection(nodes[0]?.grpcPort ?? 0, '127.0.0.1');
   const session = connect('http://127.0.0.1', { createConnection: () => socket });
   const open = (path: string) =>

@@ -47,9 +47,7 @@ test('a publication goes to the namespace that header, heading and dialog show',
   await append(page, '-2');
   await button(page, 'Publish …').click();
   expect(await dialog(page).locator('.ant-modal-title').innerText()).toMatch(/App.yaml\s+dev/);
-  expect(await dialog(page).locator('.diff-captions').innerText()).toMatch(
-    /Published now[^]*After publishing/,
-  );
+  expect(await dialog(page).locator('.diff-captions').innerText()).toMatch(/Published now[^]*After publishing/);
   await screenshot(page, 'publish-in-namespace');
   await answer(page, 'Publish');
   await page.getByText('Not published yet').waitFor({ state: 'detached' });
@@ -92,10 +90,7 @@ test('a search ignores case, and the back arrow keeps it', async () => {
   await page.getByRole('link', { name: 'other.yaml' }).waitFor();
   await page.getByRole('textbox', { name: 'Data ID' }).fill('aPP');
   await expect.poll(() => page.locator('tbody a.name').allInnerTexts(), WAIT).toEqual(['App.yaml']);
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    button(page, 'Export all 1').click(),
-  ]);
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Export all 1').click()]);
   const zip = await readFile(await download.path(), 'latin1');
   expect([zip.includes('App.yaml'), zip.includes('other.yaml')]).toEqual([true, false]);
   await page.getByRole('link', { name: 'App.yaml' }).click();

@@ -1,15 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import {
-  findBarriers,
-  LASTING,
-  nodes,
-  openBrowser,
-  openPage,
-  screenshot,
-  settle,
-  tabTo,
-} from './browser';
+import { findBarriers, LASTING, nodes, openBrowser, openPage, screenshot, settle, tabTo } from './browser';
 import { look } from './look';
 
 const HOSTILE = '<img src=x onerror="document.title=\'hacked\'">';

@@ -35,7 +35,10 @@ test('a database that is away is a banner on every page', async () => {
   await page.locator('[data-connection=live]').waitFor();
   await order('kill-database');
   const banner = page.locator('[data-refused=configs]');
-  await page.locator('.findings').getByText(/so configurations cannot be changed/).waitFor();
+  await page
+    .locator('.findings')
+    .getByText(/so configurations cannot be changed/)
+    .waitFor();
   expect(await page.locator('.ant-alert-error').count()).toBe(1);
   await page.getByRole('link', { name: 'Services', exact: false }).first().click();
   await banner.getByText('cannot be changed now, because of the database').waitFor();

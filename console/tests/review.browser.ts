@@ -180,10 +180,7 @@ test('a gray release by percentage is widened by a colleague, and promoted', asy
   await publish(config, { content: 'base' });
   const stop = new AbortController();
   const listening = listen(config, '127.0.2.3', stop.signal);
-  const [amy, rob] = await Promise.all([
-    open(pathOf(config), author),
-    open(`${pathOf(config)}&tab=gray`, reviewer),
-  ]);
+  const [amy, rob] = await Promise.all([open(pathOf(config), author), open(`${pathOf(config)}&tab=gray`, reviewer)]);
   await append(amy, ' new');
   await button(amy, 'Publish …').click();
   await amy.getByText('or a percentage').click();
@@ -236,9 +233,7 @@ test('differences are promoted, and a key is found in all namespaces', async () 
   await amy.keyboard.press('Control+k');
   await amy.getByRole('combobox', { name: 'Name of a service' }).fill('POOL.size');
   await amy.getByRole('option', { name: 'Search the contents' }).click();
-  await expect
-    .poll(() => amy.locator('.match mark').allInnerTexts(), WAIT)
-    .toEqual(['size', 'size']);
+  await expect.poll(() => amy.locator('.match mark').allInnerTexts(), WAIT).toEqual(['size', 'size']);
   await look(amy, 'search');
   await amy.locator('.match').last().click();
   await amy.getByRole('heading', { name: 'shop.yaml trial' }).waitFor();
@@ -251,9 +246,7 @@ test('an import shows what it will do; like a copy, it becomes a request where i
   const buffer = Buffer.from(await exported.arrayBuffer());
   const amy = await open('configs?namespaceId=live', author);
   await button(amy, 'Import').click();
-  await amy
-    .locator('input[type=file]')
-    .setInputFiles({ name: 'a.zip', mimeType: 'application/zip', buffer });
+  await amy.locator('input[type=file]').setInputFiles({ name: 'a.zip', mimeType: 'application/zip', buffer });
   await sees(amy, 'Conflict 1');
   await amy.getByLabel('Configurations that exist already').click();
   await amy.getByTitle('Keep those that exist').click();

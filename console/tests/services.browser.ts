@@ -22,8 +22,7 @@ async function register(serviceName: string, ip: string, more: Record<string, st
 
 async function served(serviceName: string) {
   const list = await call('GET', 'v1/ns/instance/list', { namespaceId, serviceName });
-  return (JSON.parse(list) as { hosts: { weight: number; metadata: Record<string, string> }[] })
-    .hosts;
+  return (JSON.parse(list) as { hosts: { weight: number; metadata: Record<string, string> }[] }).hosts;
 }
 
 const pageOf = (name: string) => `services/detail?namespaceId=${namespaceId}&serviceName=${name}`;
@@ -66,9 +65,7 @@ test('the switch changes nothing else, and overrides are shown and reset', async
   await page.locator('tbody').getByRole('button', { name: 'Edit' }).click();
   await dialog(page).locator('input[value=a]').fill('b');
   await answer(page, 'Save');
-  await expect
-    .poll(() => page.locator('.overrides .ant-tag').allInnerTexts(), WAIT)
-    .toEqual(['Switched on', 'zone=b']);
+  await expect.poll(() => page.locator('.overrides .ant-tag').allInnerTexts(), WAIT).toEqual(['Switched on', 'zone=b']);
   await screenshot(page, 'overrides');
   await button(page, 'Reset').click();
   await answer(page, 'Reset');

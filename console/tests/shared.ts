@@ -76,9 +76,7 @@ export async function listen(config: Config, ip: string, signal: AbortSignal, mo
     const body = new URLSearchParams({
       'Listening-Configs': `${[dataId, group, md5, tenant].join('\x02')}\x01`,
     });
-    await fetch(`${url}v1/cs/configs/listener`, { method: 'POST', headers, body, signal }).catch(
-      () => undefined,
-    );
+    await fetch(`${url}v1/cs/configs/listener`, { method: 'POST', headers, body, signal }).catch(() => undefined);
   }
 }
 
@@ -87,8 +85,7 @@ export const pathOf = (config: Config) => `configs/edit?${new URLSearchParams(co
 /** A button that was busy may keep the name of its spinner before its own. */
 const buttonName = (name: string) => new RegExp(`^(loading )?${name}$`);
 
-export const button = (page: Page, name: string) =>
-  page.getByRole('button', { name: buttonName(name) });
+export const button = (page: Page, name: string) => page.getByRole('button', { name: buttonName(name) });
 
 export const dialog = (page: Page) => page.getByRole('dialog').last();
 
@@ -152,8 +149,7 @@ export function withBrowser(): (path: string, visit?: Visit) => Promise<Page> {
     const [page, own] = await openPage(browser, locale);
     problems.push(own);
     await page.addInitScript((first) => {
-      if (localStorage.getItem('pharos.token') === null)
-        localStorage.setItem('pharos.token', first);
+      if (localStorage.getItem('pharos.token') === null) localStorage.setItem('pharos.token', first);
     }, token);
     await page.goto(`${url}#/${path}`);
     return page;

@@ -15,10 +15,7 @@ function zipOf(files: Record<string, string>): Buffer {
   const central: Buffer[] = [];
   for (const [path, text] of Object.entries(files)) {
     const [name, content] = [Buffer.from(path), Buffer.from(text)];
-    const head = Buffer.concat([
-      Buffer.alloc(10),
-      words(crc32(content), content.length, content.length, name.length),
-    ]);
+    const head = Buffer.concat([Buffer.alloc(10), words(crc32(content), content.length, content.length, name.length)]);
     const offset = Buffer.concat(local).length;
     local.push(words(0x04034b50), head, name, content);
     central.push(words(0x02014b50), Buffer.alloc(2), head, Buffer.alloc(10), words(offset), name);

@@ -99,7 +99,10 @@ test('a page whose node cannot be reached shows its age, and no leader', async (
   const page = await open('cluster');
   await page.locator('[data-role=LEADER]').waitFor();
   await page.context().setOffline(true);
-  await page.locator('[data-offline]').getByText(/out of date since .* ago/).waitFor();
+  await page
+    .locator('[data-offline]')
+    .getByText(/out of date since .* ago/)
+    .waitFor();
   await page.getByText('Unreachable', { exact: true }).waitFor();
   expect(await page.locator('[data-role=LEADER]').count()).toBe(0);
   await page.context().setOffline(false);

@@ -58,10 +58,7 @@ test('a request without an answer ends, and the text stays', async () => {
   const isPublication = (address: URL) => address.pathname.endsWith('/ops/config');
   await page.route(isPublication, () => undefined);
   await button(page, 'Publish …').click();
-  await Promise.all([
-    page.waitForRequest((one) => one.method() === 'PATCH'),
-    answer(page, 'Publish'),
-  ]);
+  await Promise.all([page.waitForRequest((one) => one.method() === 'PATCH'), answer(page, 'Publish')]);
   await page.clock.fastForward(31_000);
   await page.getByText('The server has not answered in 30 s').waitFor();
   await page.unroute(isPublication);

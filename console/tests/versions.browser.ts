@@ -34,9 +34,7 @@ test('each row of the history is what its author published', async () => {
   await screenshot(page, 'versions');
   for (const number of [4, 3, 1, 2]) {
     await page.getByRole('row', { name: `author${number}` }).click();
-    await expect
-      .poll(() => dialog(page).locator('.cm-merge-b .cm-content').innerText(), WAIT)
-      .toBe(`v${number}`);
+    await expect.poll(() => dialog(page).locator('.cm-merge-b .cm-content').innerText(), WAIT).toBe(`v${number}`);
     if (number !== 2) await answer(page, 'Close');
   }
   await answer(page, 'Roll back to this version');
@@ -72,9 +70,7 @@ test('a gray release shows in the list, the editor and the dialogs', async () =>
   const config = configIn('versions', 'gray.txt');
   await publish(config, { content: 'base' });
   const stop = new AbortController();
-  const listening = Promise.all(
-    [1, 2, 3, 10].map((last) => listen(config, `127.0.1.${last}`, stop.signal)),
-  );
+  const listening = Promise.all([1, 2, 3, 10].map((last) => listen(config, `127.0.1.${last}`, stop.signal)));
   const onGray = async () => {
     const found = await data<{ totalCount: number; grayCount: number }>(
       'GET',

@@ -97,9 +97,7 @@ test('a chat group hears of a whole review in Chinese, with a link to the reques
     await data('DELETE', `${OPS}/webhook`, { name: 'reviews' });
   });
   const chat = () =>
-    receiver.bodies
-      .map((body) => (JSON.parse(body) as { text: { content: string } }).text.content)
-      .join('\n');
+    receiver.bodies.map((body) => (JSON.parse(body) as { text: { content: string } }).text.content).join('\n');
 
   const changes = ['a', 'b', 'c', 'd', 'e', 'f'].map((dataId) => ({
     groupName: 'g',

@@ -44,9 +44,8 @@ export const listAudit = (filter: AuditFilter): Promise<Page<AuditEntry>> =>
 /** Has every right, and cannot be given away. */
 export const ADMIN_ROLE = 'ROLE_ADMIN';
 
-export const listUsers = (
-  query: Query<'GET', '/v3/auth/user/list'>,
-): Promise<Page<{ username: string }>> => call('GET', `${BASE}/user/list`, { query });
+export const listUsers = (query: Query<'GET', '/v3/auth/user/list'>): Promise<Page<{ username: string }>> =>
+  call('GET', `${BASE}/user/list`, { query });
 
 export const createUser = (username: string, password: string): Promise<string> =>
   call('POST', `${BASE}/user`, { form: { username, password } });
@@ -66,9 +65,8 @@ export const addRole = ({ role, username }: RoleBinding): Promise<string> =>
 export const removeRole = ({ role, username }: RoleBinding): Promise<string> =>
   call('DELETE', `${BASE}/role`, { query: { role, username } });
 
-export const listPermissions = (
-  query: Query<'GET', '/v3/auth/permission/list'>,
-): Promise<Page<Permission>> => call('GET', `${BASE}/permission/list`, { query });
+export const listPermissions = (query: Query<'GET', '/v3/auth/permission/list'>): Promise<Page<Permission>> =>
+  call('GET', `${BASE}/permission/list`, { query });
 
 export const addPermission = (permission: Permission): Promise<string> =>
   call('POST', `${BASE}/permission`, { form: permission });
@@ -97,11 +95,9 @@ export type TokenValues = Form<'POST', '/v3/auth/token'>;
 
 export const listTokens = (): Promise<ApiToken[]> => call('GET', `${BASE}/token`);
 
-export const createToken = (form: TokenValues): Promise<NewToken> =>
-  call('POST', `${BASE}/token`, { form });
+export const createToken = (form: TokenValues): Promise<NewToken> => call('POST', `${BASE}/token`, { form });
 
-export const revokeToken = (name: string): Promise<boolean> =>
-  call('DELETE', `${BASE}/token`, { query: { name } });
+export const revokeToken = (name: string): Promise<boolean> => call('DELETE', `${BASE}/token`, { query: { name } });
 
 export type MissingRight = Schema<'MissingRight'>;
 

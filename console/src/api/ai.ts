@@ -42,14 +42,13 @@ export type Members = Record<string, unknown>;
 export const text = (value: unknown): string =>
   typeof value === 'string' ? value : JSON.stringify(value ?? '').replace(/^""$/, '');
 export const members = (value: unknown) => (value ?? {}) as Members;
-export const list = (value: unknown): Members[] =>
-  Array.isArray(value) ? value.map(members) : [];
+export const list = (value: unknown): Members[] => (Array.isArray(value) ? value.map(members) : []);
 
 const ability = (one: Members) => ({
   name: text(one['name'] ?? one['id']),
   description: text(one['description']),
-  parameters: Object.entries(members(members(one['inputSchema'])['properties'])).map(
-    ([name, schema]) => [name, text(members(schema)['type'])].filter(Boolean).join(': '),
+  parameters: Object.entries(members(members(one['inputSchema'])['properties'])).map(([name, schema]) =>
+    [name, text(members(schema)['type'])].filter(Boolean).join(': '),
   ),
 });
 
@@ -79,8 +78,7 @@ async function readServer(namespaceId: string, mcpId: string, version: string): 
   const query = { namespaceId, mcpId, version };
   const server: Members = await call('GET', '/v3/console/ai/mcp', { query });
   const urls = [...list(server['frontendEndpoints']), ...list(server['backendEndpoints'])].map(
-    ({ protocol, address, port, path }) =>
-      `${text(protocol)}://${text(address)}:${text(port)}${text(path)}`,
+    ({ protocol, address, port, path }) => `${text(protocol)}://${text(address)}:${text(port)}${text(path)}`,
   );
   return {
     description: text(server['description']),

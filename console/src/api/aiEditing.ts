@@ -16,8 +16,7 @@ export interface Key {
 export type ServerForm = Form<'POST', typeof MCP>;
 export type AgentForm = Form<'POST', typeof A2A>;
 
-const exactData = async (response: Response) =>
-  members(members(parseExact(await response.text()))['data']);
+const exactData = async (response: Response) => members(members(parseExact(await response.text()))['data']);
 
 /** Reads all fields of a version. */
 export function readVersion({ kind, namespaceId, id }: Key, version: string): Promise<Members> {
@@ -41,20 +40,13 @@ export const createEntry = (form: ServerForm | AgentForm): Promise<unknown> =>
   'agentCard' in form ? call('POST', A2A, { form }) : call('POST', MCP, { form });
 
 /** Adds or replaces a version. If `makeLatest` is false, the latest version stays the same. */
-export const putVersion = (
-  { id }: Key,
-  form: ServerForm | AgentForm,
-  makeLatest: boolean,
-): Promise<unknown> =>
+export const putVersion = ({ id }: Key, form: ServerForm | AgentForm, makeLatest: boolean): Promise<unknown> =>
   'agentCard' in form
     ? call('PUT', A2A, { form: { ...form, setAsLatest: makeLatest } })
     : call('PUT', MCP, { form: { ...form, mcpId: id, latest: makeLatest } });
 
 /** Deletes one version, or all versions if `version` is absent. */
-export const deleteVersions = (
-  { kind, namespaceId, id }: Key,
-  version?: string,
-): Promise<unknown> =>
+export const deleteVersions = ({ kind, namespaceId, id }: Key, version?: string): Promise<unknown> =>
   kind === 'mcp'
     ? call('DELETE', MCP, { query: { namespaceId, mcpId: id, version } })
     : call('DELETE', A2A, { query: { namespaceId, agentName: id, version } });

@@ -84,10 +84,7 @@ export const uploadSkill = (
   });
 
 /** Stores a draft, and returns its version. `replaces` allows that a draft exists already. */
-export const draftPrompt = (
-  form: Form<'POST', `${typeof PROMPTS}/draft`>,
-  replaces: boolean,
-): Promise<string> =>
+export const draftPrompt = (form: Form<'POST', `${typeof PROMPTS}/draft`>, replaces: boolean): Promise<string> =>
   replaces ? call('PUT', `${PROMPTS}/draft`, { form }) : call('POST', `${PROMPTS}/draft`, { form });
 
 /** Without a version, `submit` takes the draft, and the other steps take the whole skill. */

@@ -7,6 +7,5 @@ export type PairState = Pair['state'];
 
 export type Pair = Schema<'ConfigPair'>;
 
-export const compareNamespaces = (
-  query: Query<'GET', typeof COMPARE>,
-): Promise<Schema<'Comparison'>> => call('GET', COMPARE, { query });
+export const compareNamespaces = (query: Query<'GET', typeof COMPARE>): Promise<Schema<'Comparison'>> =>
+  call('GET', COMPARE, { query });

@@ -25,17 +25,11 @@ const OPS = '/v3/console/ops/config';
 export const ARCHIVE_SILENCE_MILLIS = 300_000;
 
 /** Parts of texts, in upper or lower case; with a `*`, a pattern for the whole text. */
-export type ConfigFilter = With<
-  Query<'GET', '/v3/console/ops/config/list'>,
-  'namespaceId' | 'pageNo' | 'pageSize'
->;
+export type ConfigFilter = With<Query<'GET', '/v3/console/ops/config/list'>, 'namespaceId' | 'pageNo' | 'pageSize'>;
 
 export type ImportPolicy = NonNullable<Query<'POST', '/v3/console/ops/config/import'>['policy']>;
 
-export const listConfigs = (
-  filter: ConfigFilter,
-  signal?: AbortSignal,
-): Promise<Page<ConfigSummary>> =>
+export const listConfigs = (filter: ConfigFilter, signal?: AbortSignal): Promise<Page<ConfigSummary>> =>
   call('GET', `${OPS}/list`, { query: filter, ...(signal ? { signal } : {}) });
 
 /** Lists the configurations that have gray releases, but no version for all clients. */
@@ -57,11 +51,7 @@ interface Origin {
 }
 
 /** Publishes to all clients. An omitted field keeps its value, unless `row` supplies it. */
-export function publish(
-  key: ConfigKey,
-  fields: Partial<ConfigFields>,
-  { replaces, row }: Origin,
-): Promise<boolean> {
+export function publish(key: ConfigKey, fields: Partial<ConfigFields>, { replaces, row }: Origin): Promise<boolean> {
   const headers: Headers<'PATCH', typeof OPS> = {};
   if (replaces === null) headers['If-None-Match'] = '*';
   else if (replaces !== undefined) headers['If-Match'] = replaces;
@@ -73,11 +63,7 @@ export const releaseToTag = (key: ConfigKey, tag: string, content: string): Prom
   call('POST', `${BASE}/config`, { form: { ...key, content, tag } });
 
 /** Starts the gray release by address; without a content, gives the one that it has to other clients. */
-export const releaseGray = (
-  key: ConfigKey,
-  { addresses, percent }: GrayClients,
-  content?: string,
-): Promise<boolean> =>
+export const releaseGray = (key: ConfigKey, { addresses, percent }: GrayClients, content?: string): Promise<boolean> =>
   call('PUT', `${OPS}/gray`, {
     form: { ...key, addresses: addresses.join(','), percent, content },
   });
@@ -86,20 +72,15 @@ export const releaseGray = (
  * Is refused if the gray release has another content by now. `force` lets it undo a publication to
  * all that came after its start.
  */
-export const promoteGray = (
-  key: ConfigKey,
-  { name, md5 }: GrayRelease,
-  force: boolean,
-): Promise<boolean> => call('POST', `${OPS}/gray/promote`, { form: { ...key, name, md5, force } });
+export const promoteGray = (key: ConfigKey, { name, md5 }: GrayRelease, force: boolean): Promise<boolean> =>
+  call('POST', `${OPS}/gray/promote`, { form: { ...key, name, md5, force } });
 
-export const removeConfig = (key: ConfigKey): Promise<boolean> =>
-  call('DELETE', `${BASE}/config`, { query: key });
+export const removeConfig = (key: ConfigKey): Promise<boolean> => call('DELETE', `${BASE}/config`, { query: key });
 
 export const removeConfigs = (ids: string[]): Promise<boolean> =>
   call('DELETE', `${BASE}/config/batchDelete`, { query: { ids: ids.join(',') } });
 
-export const listGrayReleases = (key: ConfigKey): Promise<GrayRelease[]> =>
-  call('GET', `${OPS}/gray`, { query: key });
+export const listGrayReleases = (key: ConfigKey): Promise<GrayRelease[]> => call('GET', `${OPS}/gray`, { query: key });
 
 export const endGrayRelease = (key: ConfigKey, { name }: GrayRelease): Promise<boolean> =>
   call('DELETE', `${OPS}/gray`, { query: { ...key, name } });
@@ -109,20 +90,12 @@ export const listListeningClients = (
   key: ConfigKey,
   pageNo: number,
   pageSize: number,
-): Promise<Schema<'ListenerPage'>> =>
-  call('GET', `${OPS}/listeners`, { query: { ...key, pageNo, pageSize } });
+): Promise<Schema<'ListenerPage'>> => call('GET', `${OPS}/listeners`, { query: { ...key, pageNo, pageSize } });
 
-export const listVersions = (
-  key: ConfigKey,
-  pageNo: number,
-  pageSize: number,
-): Promise<Page<Version>> =>
+export const listVersions = (key: ConfigKey, pageNo: number, pageSize: number): Promise<Page<Version>> =>
   call('GET', `${OPS}/versions`, { query: { ...key, pageNo, pageSize } });
 
-export const readVersion = (
-  key: ConfigKey,
-  row: string,
-): Promise<Schema<'VersionContent'>> =>
+export const readVersion = (key: ConfigKey, row: string): Promise<Schema<'VersionContent'>> =>
   call('GET', `${OPS}/version`, { query: { ...key, row } });
 
 const download = <P extends `${typeof OPS}/export` | `${typeof BASE}/config/export2`>(
@@ -135,8 +108,7 @@ const download = <P extends `${typeof OPS}/export` | `${typeof BASE}/config/expo
   }));
 
 /** Returns a ZIP file of all configurations that a search finds. */
-export const exportFound = (filter: ConfigFilter): Promise<Export> =>
-  download(`${OPS}/export`, filter);
+export const exportFound = (filter: ConfigFilter): Promise<Export> => download(`${OPS}/export`, filter);
 
 export const exportSelected = (configs: ConfigSummary[]): Promise<Export> =>
   download(`${BASE}/config/export2`, { ids: configs.map((one) => one.id).join(',') });

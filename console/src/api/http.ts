@@ -48,12 +48,7 @@ interface Options<Q, F, J, H> {
 }
 
 /** The parts of a request, with the names and types that the OpenAPI document has for them. */
-type OptionsOf<M extends Method, P extends Path<M>> = Options<
-  Query<M, P>,
-  Form<M, P>,
-  Json<M, P>,
-  Headers<M, P>
->;
+type OptionsOf<M extends Method, P extends Path<M>> = Options<Query<M, P>, Form<M, P>, Json<M, P>, Headers<M, P>>;
 
 type AnyOptions = Options<Parameters, Parameters, unknown, Parameters>;
 
@@ -118,12 +113,7 @@ export async function send<T, M extends Method, P extends Path<M>>(
   }
 }
 
-async function fetchAccepted(
-  method: string,
-  path: string,
-  options: AnyOptions,
-  signal: AbortSignal,
-) {
+async function fetchAccepted(method: string, path: string, options: AnyOptions, signal: AbortSignal) {
   const query = encode(options.query ?? {}).toString();
   const headers = Object.fromEntries(encode(options.headers ?? {}));
   headers['Pharos-Errors'] = 'coded';
@@ -187,9 +177,7 @@ export function call<M extends Method, P extends Path<M>>(
   path: P,
   options: OptionsOf<M, P> = {},
 ): Promise<unknown> {
-  return send(method, path, options, async (response) =>
-    unwrap(response.status, await response.text()),
-  );
+  return send(method, path, options, async (response) => unwrap(response.status, await response.text()));
 }
 
 /** Sends a request whose answer has no envelope. */

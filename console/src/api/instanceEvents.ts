@@ -45,5 +45,4 @@ export interface InstanceEvent {
 
 export const listEvents = (
   query: Query<'GET', '/v3/console/ns/service/history'>,
-): Promise<Page<InstanceEvent> & { silentNodes: string[] }> =>
-  call('GET', '/v3/console/ns/service/history', { query });
+): Promise<Page<InstanceEvent> & { silentNodes: string[] }> => call('GET', '/v3/console/ns/service/history', { query });

@@ -40,8 +40,7 @@ export async function checkMove(name: string): Promise<Link | undefined> {
 export const previewLink = (form: LinkValues): Promise<Preview> =>
   call('POST', `${PATH}/preview`, { form, silenceMillis });
 
-export const addLink = (form: LinkValues): Promise<boolean> =>
-  call('POST', PATH, { form, silenceMillis });
+export const addLink = (form: LinkValues): Promise<boolean> => call('POST', PATH, { form, silenceMillis });
 
 export const changeLink = (form: LinkValues, force: boolean): Promise<boolean> =>
   call('PUT', PATH, { form: { ...form, force }, silenceMillis });

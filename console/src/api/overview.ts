@@ -14,5 +14,4 @@ export type RecentChange = Schema<'RecentChange'>;
 
 export type RecentChanges = Schema<'RecentChanges'>;
 
-export const readRecentChanges = (): Promise<RecentChanges> =>
-  call('GET', '/v3/console/ops/overview/changes');
+export const readRecentChanges = (): Promise<RecentChanges> => call('GET', '/v3/console/ops/overview/changes');

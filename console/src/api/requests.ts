@@ -17,9 +17,7 @@ type Placed<O, Place extends string> = O extends { parameters: Partial<Record<Pl
   ? Values<NonNullable<T>>
   : never;
 
-type Body<O, Type extends string> = O extends { requestBody?: { content: Record<Type, infer T> } }
-  ? T
-  : never;
+type Body<O, Type extends string> = O extends { requestBody?: { content: Record<Type, infer T> } } ? T : never;
 
 export type Query<M extends Method, P extends Path<M>> = Placed<Operation<M, P>, 'query'>;
 

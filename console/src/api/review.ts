@@ -45,16 +45,14 @@ export async function countPending(): Promise<number> {
   return page.totalCount;
 }
 
-export const readRequest = (id: number): Promise<ChangeRequest> =>
-  call('GET', REQUEST, { query: { id } });
+export const readRequest = (id: number): Promise<ChangeRequest> => call('GET', REQUEST, { query: { id } });
 
 /** Returns null if it was to be published at once, and nothing differed. */
 export const createRequest = (
   query: Query<'POST', typeof REQUEST>,
   note: string,
   changes: Edit[],
-): Promise<RequestSummary | null> =>
-  call('POST', REQUEST, { query, json: { note, changes } });
+): Promise<RequestSummary | null> => call('POST', REQUEST, { query, json: { note, changes } });
 
 export const importAsRequest = (
   file: File,
@@ -108,8 +106,7 @@ export type Color = NonNullable<Form<'PUT', typeof PROTECTION>['color']>;
 
 export type Protection = Schema<'Protection'> & { color: Color };
 
-export const listProtections = (): Promise<Protection[]> =>
-  call('GET', PROTECTION) as Promise<Protection[]>;
+export const listProtections = (): Promise<Protection[]> => call('GET', PROTECTION) as Promise<Protection[]>;
 
 export const protect = (namespaceId: string, color: Color, roles: string[]): Promise<unknown> =>
   call('PUT', PROTECTION, { form: { namespaceId, color, exemptRoles: roles.join(',') } });

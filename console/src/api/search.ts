@@ -7,7 +7,5 @@ export type MatchingLine = Schema<'MatchingLine'>;
 
 export type TextHit = Schema<'TextHit'>;
 
-export const searchText = (
-  query: Query<'GET', typeof SEARCH>,
-  signal: AbortSignal,
-): Promise<Schema<'TextSearch'>> => call('GET', SEARCH, { query, signal });
+export const searchText = (query: Query<'GET', typeof SEARCH>, signal: AbortSignal): Promise<Schema<'TextSearch'>> =>
+  call('GET', SEARCH, { query, signal });

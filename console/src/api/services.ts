@@ -24,8 +24,7 @@ export const listServices = (filter: ServiceFilter): Promise<Page<ServiceSummary
 export const listTroubledServices = (pageSize: number): Promise<Page<ServiceSummary>> =>
   call('GET', `${OPS}/service/troubled`, { query: { pageSize } });
 
-export const readService = (key: ServiceKey): Promise<ServiceDetail> =>
-  call('GET', `${BASE}/service`, { query: key });
+export const readService = (key: ServiceKey): Promise<ServiceDetail> => call('GET', `${BASE}/service`, { query: key });
 
 export interface ServiceSettings {
   protectThreshold: number;
@@ -47,8 +46,7 @@ export const createService = (key: ServiceKey, settings: ServiceSettings): Promi
 export const updateService = (key: ServiceKey, settings: ServiceSettings): Promise<string> =>
   call('PUT', `${BASE}/service`, { form: settingsForm(key, settings) });
 
-export const removeService = (key: ServiceKey): Promise<string> =>
-  call('DELETE', `${BASE}/service`, { query: key });
+export const removeService = (key: ServiceKey): Promise<string> => call('DELETE', `${BASE}/service`, { query: key });
 
 export const updateCluster = (key: ServiceKey, cluster: ServiceCluster): Promise<string> =>
   call('PUT', `${BASE}/service/cluster`, {
@@ -82,9 +80,8 @@ export interface Search extends Page<FoundInstance> {
 }
 
 /** Finds the instances that are or were at an address, in all namespaces. */
-export const searchInstances = (
-  query: Query<'GET', '/v3/console/ns/instance/search'>,
-): Promise<Search> => call('GET', `${BASE}/instance/search`, { query });
+export const searchInstances = (query: Query<'GET', '/v3/console/ns/instance/search'>): Promise<Search> =>
+  call('GET', `${BASE}/instance/search`, { query });
 
 const placeOf = (key: ServiceKey, { ip, port, clusterName }: Instance) => ({
   ...key,
@@ -109,11 +106,7 @@ export const resetOverride = (key: ServiceKey, instance: Instance): Promise<stri
 export const removePersistentInstance = (key: ServiceKey, instance: Instance): Promise<string> =>
   call('DELETE', `${OPS}/instance`, { query: placeOf(key, instance) });
 
-export const listSubscribers = (
-  key: ServiceKey,
-  pageNo: number,
-  pageSize: number,
-): Promise<Page<Subscriber>> =>
+export const listSubscribers = (key: ServiceKey, pageNo: number, pageSize: number): Promise<Page<Subscriber>> =>
   call('GET', `${BASE}/service/subscribers`, { query: { ...key, pageNo, pageSize } });
 
 export type Unconfirmed = Schema<'Unconfirmed'>;

@@ -13,8 +13,7 @@ const consoleAddress = () => new URL('.', location.href).href;
 
 export const redirectAddress = () => new URL(`.${BASE}/callback`, location.href).href;
 
-export const readSignOn = (): Promise<{ enabled: boolean; name: string }> =>
-  call('GET', `${BASE}/config`);
+export const readSignOn = (): Promise<{ enabled: boolean; name: string }> => call('GET', `${BASE}/config`);
 
 export const beginSignOn = (): Promise<{ page: string; secret: string } | SignOnFailure> =>
   call('POST', `${BASE}/login`, { form: { console: consoleAddress() } });

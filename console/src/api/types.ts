@@ -30,10 +30,7 @@ export type DeletedConfig = Schema<'DeletedConfig'>;
 
 export type GrayConfig = Schema<'GrayConfig'>;
 
-export type ConfigFields = Pick<
-  Schema<'ChangedVersion'>,
-  'content' | 'type' | 'desc' | 'appName' | 'configTags'
->;
+export type ConfigFields = Pick<Schema<'ChangedVersion'>, 'content' | 'type' | 'desc' | 'appName' | 'configTags'>;
 
 export interface ConfigDetail extends ConfigKey {
   md5: string;

@@ -32,8 +32,7 @@ export const addWebhook = (form: WebhookValues): Promise<boolean> => call('POST'
 
 export const changeWebhook = (form: WebhookValues): Promise<boolean> => call('PUT', PATH, { form });
 
-export const removeWebhook = (name: string): Promise<boolean> =>
-  call('DELETE', PATH, { query: { name } });
+export const removeWebhook = (name: string): Promise<boolean> => call('DELETE', PATH, { query: { name } });
 
 export const testWebhook = (name: string): Promise<Schema<'WebhookTest'>> =>
   call('POST', `${PATH}/test`, { form: { name } });

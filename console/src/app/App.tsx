@@ -7,12 +7,7 @@ import { catalogueOf, LanguageContext, translator, type Language } from '../i18n
 import { AppearanceContext } from './appearance';
 import { Gate } from './Gate';
 import { pollInterval } from './live';
-import {
-  preferredAppearance,
-  preferredLanguage,
-  usePreference,
-  type Appearance,
-} from './preferences';
+import { preferredAppearance, preferredLanguage, usePreference, type Appearance } from './preferences';
 import { themeOf } from './theme';
 
 const queries = new QueryClient({
@@ -25,10 +20,7 @@ const queries = new QueryClient({
       refetchInterval: pollInterval,
       // A refusal stays one; what did not arrive may the next time.
       retry: (failures, error) =>
-        failures < 2 &&
-        error instanceof ApiError &&
-        error.isUnreachable &&
-        !(error instanceof SilenceError),
+        failures < 2 && error instanceof ApiError && error.isUnreachable && !(error instanceof SilenceError),
       retryDelay: 400,
     },
   },
@@ -40,10 +32,7 @@ export function App() {
   const [appearance, setAppearance] = usePreference<Appearance>('theme', preferredAppearance());
   const translation = useMemo(() => ({ language, t: translator(language) }), [language]);
   const theme = useMemo(() => themeOf(appearance), [appearance]);
-  const look = useMemo(
-    () => ({ appearance, setAppearance, setLanguage }),
-    [appearance, setAppearance, setLanguage],
-  );
+  const look = useMemo(() => ({ appearance, setAppearance, setLanguage }), [appearance, setAppearance, setLanguage]);
 
   useEffect(() => {
     document.documentElement.lang = locale.replace('_', '-');
@@ -51,12 +40,7 @@ export function App() {
   }, [locale, appearance]);
 
   return (
-    <ConfigProvider
-      locale={antd}
-      theme={theme}
-      componentSize="middle"
-      button={{ autoInsertSpace: false }}
-    >
+    <ConfigProvider locale={antd} theme={theme} componentSize="middle" button={{ autoInsertSpace: false }}>
       <LanguageContext value={translation}>
         {/* Confirmations are rendered by AntApp, and may run queries. */}
         <QueryClientProvider client={queries}>

@@ -56,9 +56,7 @@ export function StatusBanner() {
     return since !== undefined && <Age since={since} isNodeStart={wasInSync === false} />;
   };
   const details = <Link to={pathIn('/cluster', namespaceId)}>{t('All details')}</Link>;
-  const ofDatabase = (data?.findings ?? []).filter(({ name }) =>
-    /database|removals|changes-lost/.test(name),
-  );
+  const ofDatabase = (data?.findings ?? []).filter(({ name }) => /database|removals|changes-lost/.test(name));
   const isExplained = data?.refusals.some(({ changes }) => changes === 'configs');
   return (
     <div className="banners">

@@ -1,10 +1,4 @@
-import {
-  LockOutlined,
-  MenuOutlined,
-  MoonOutlined,
-  SearchOutlined,
-  SunOutlined,
-} from '@ant-design/icons';
+import { LockOutlined, MenuOutlined, MoonOutlined, SearchOutlined, SunOutlined } from '@ant-design/icons';
 import { useIsFetching, type Query } from '@tanstack/react-query';
 import { Button, Drawer, Select, Spin, Tooltip } from 'antd';
 import { lazy, Suspense, useEffect, useState } from 'react';
@@ -120,13 +114,7 @@ export function Frame() {
         <Preferences />
       </header>
       <aside className="side">{menu}</aside>
-      <Drawer
-        open={isMenuOpen}
-        onClose={() => setMenuOpen(false)}
-        placement="left"
-        size={240}
-        title="Pharos"
-      >
+      <Drawer open={isMenuOpen} onClose={() => setMenuOpen(false)} placement="left" size={240} title="Pharos">
         {menu}
       </Drawer>
       <main className="main" tabIndex={-1} aria-busy={isLoading} data-stale={isOffline}>
@@ -154,12 +142,7 @@ export function Frame() {
               <Route path="/locks" element={<LocksPage />} />
               <Route path="/encryption" element={<EncryptionPage />} />
               <Route path="/access" element={<AccessPage />} />
-              <Route
-                path="*"
-                element={
-                  <Navigate key={location.key} to={pathIn('/overview', namespaceId)} replace />
-                }
-              />
+              <Route path="*" element={<Navigate key={location.key} to={pathIn('/overview', namespaceId)} replace />} />
             </Routes>
           </Suspense>
         </ErrorBoundary>
@@ -189,12 +172,7 @@ function NamespaceChoice() {
           title: name,
           label: color ? (
             <>
-              <LockOutlined
-                className="lock"
-                data-color={color}
-                aria-label={t('Protected namespace')}
-              />{' '}
-              {name}
+              <LockOutlined className="lock" data-color={color} aria-label={t('Protected namespace')} /> {name}
             </>
           ) : (
             name

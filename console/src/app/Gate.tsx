@@ -21,8 +21,7 @@ const TOKEN = 'token';
 const RETRY_MILLIS = 3000;
 
 /** Asks again until the node has answered once. */
-const untilAnswered = ({ state }: { state: { data: unknown } }) =>
-  state.data === undefined && RETRY_MILLIS;
+const untilAnswered = ({ state }: { state: { data: unknown } }) => state.data === undefined && RETRY_MILLIS;
 
 /** Above all dialogs. */
 const LOGIN_Z_INDEX = 1500;
@@ -81,11 +80,7 @@ export function Gate() {
 
   const waiting = <Spin className="page-spin" delay={300} />;
   if (!state.data) {
-    return state.isError ? (
-      <Failure error={state.error} retry={() => void state.refetch()} />
-    ) : (
-      waiting
-    );
+    return state.isError ? <Failure error={state.error} retry={() => void state.refetch()} /> : waiting;
   }
   const onLogin = (login: Login) => change(login.accessToken);
   const known = isOpen ? ANYBODY : rights.data;
@@ -93,11 +88,7 @@ export function Gate() {
     return <LoginPage needsAdmin={state.data.auth_admin_request === 'true'} onLogin={onLogin} />;
   }
   if (!known) {
-    return rights.isError ? (
-      <Failure error={rights.error} retry={() => void rights.refetch()} />
-    ) : (
-      waiting
-    );
+    return rights.isError ? <Failure error={rights.error} retry={() => void rights.refetch()} /> : waiting;
   }
   // The page stays below the login, with all that was typed into it.
   return (

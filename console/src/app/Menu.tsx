@@ -33,9 +33,7 @@ interface Page {
 
 const GROUPS: { title?: Text; pages: Page[] }[] = [
   {
-    pages: [
-      { path: '/overview', text: 'Overview', icon: <DashboardOutlined /> },
-    ],
+    pages: [{ path: '/overview', text: 'Overview', icon: <DashboardOutlined /> }],
   },
   {
     title: 'Configuration centre',
@@ -74,8 +72,7 @@ export function Menu({ onClick }: { onClick: () => void }) {
   const { isAdmin, username } = useSession();
   const { namespaceId } = useScope();
   const waiting = useQuery({ queryKey: ['requests', 'count'], queryFn: countPending }).data ?? 0;
-  const isShown = (page: Page) =>
-    (isAdmin || !page.forAdmins) && (username !== '' || page.path !== '/access');
+  const isShown = (page: Page) => (isAdmin || !page.forAdmins) && (username !== '' || page.path !== '/access');
   return (
     <nav className="menu" aria-label={t('Pages')} onClick={onClick}>
       {GROUPS.map(({ title, pages }) => (

@@ -10,9 +10,6 @@ interface Props {
 /** Limits the session to what the user may do with one resource. */
 export function RightsFor({ resource, children }: Props) {
   const session = useSession();
-  const limited = useMemo(
-    () => ({ ...session, canWrite: session.mayWrite(resource) }),
-    [session, resource],
-  );
+  const limited = useMemo(() => ({ ...session, canWrite: session.mayWrite(resource) }), [session, resource]);
   return <SessionContext value={limited}>{children}</SessionContext>;
 }

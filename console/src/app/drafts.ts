@@ -76,20 +76,17 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-export const useDraft = (key: DraftKey): Draft | undefined =>
-  useSyncExternalStore(subscribe, () => draftOf(key));
+export const useDraft = (key: DraftKey): Draft | undefined => useSyncExternalStore(subscribe, () => draftOf(key));
 
 /** Returns the configurations that have a draft; a new one has no data id. */
 export function useDraftKeys(): DraftKey[] {
   const ids = useSyncExternalStore(subscribe, () => `[${Object.keys(drafts).join()}]`);
-  return (JSON.parse(ids) as [string, string, string, number?][]).map(
-    ([namespaceId, groupName, dataId, request]) => ({
-      namespaceId,
-      groupName,
-      dataId,
-      request,
-    }),
-  );
+  return (JSON.parse(ids) as [string, string, string, number?][]).map(([namespaceId, groupName, dataId, request]) => ({
+    namespaceId,
+    groupName,
+    dataId,
+    request,
+  }));
 }
 
 /** A note or comment that is not sent yet. Like a draft, it outlives pages, reloads and logins. */

@@ -16,8 +16,7 @@ export function useFreshness(): Freshness {
     queryFn: readCluster,
     enabled: false,
   });
-  const since = (millis: number | undefined) =>
-    millis === undefined ? undefined : dataUpdatedAt - millis;
+  const since = (millis: number | undefined) => (millis === undefined ? undefined : dataUpdatedAt - millis);
   return {
     offlineSince: isError && data ? dataUpdatedAt : undefined,
     noLeaderSince: since(data?.noLeaderMillis),

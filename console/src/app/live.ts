@@ -34,8 +34,7 @@ function refresher(client: QueryClient): (event: string) => void {
     while (stale.delete(subject)) {
       const start = performance.now();
       await client.invalidateQueries({
-        predicate: ({ queryKey, meta }) =>
-          queryKey[0] === subject || meta?.['alsoFollows'] === subject,
+        predicate: ({ queryKey, meta }) => queryKey[0] === subject || meta?.['alsoFollows'] === subject,
       });
       const pause = Math.min(PAUSE_FACTOR * (performance.now() - start), PAUSE_MAX_MILLIS);
       await new Promise((resolve) => setTimeout(resolve, pause));

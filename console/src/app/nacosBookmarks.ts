@@ -33,16 +33,14 @@ export function fromNacos(pathname: string, search: string): string | undefined 
   const theirs = new URLSearchParams(search);
   // That console writes `undefined` for what it does not have.
   const valueOf = (name: string) => theirs.get(name)?.replace(/^undefined$/, '') ?? '';
-  const namespaceId =
-    valueOf('namespace') || valueOf('namespaceId') || valueOf('tenant') || 'public';
+  const namespaceId = valueOf('namespace') || valueOf('namespaceId') || valueOf('tenant') || 'public';
   const ours = new URLSearchParams({ namespaceId });
   for (const [from, to] of Object.entries(renamed)) {
     if (valueOf(from) !== '') ours.set(to, valueOf(from));
   }
   const namesOne = ours.has('dataId') || ours.has('serviceName') || !target[1];
   const list = path.replace(/\/(edit|detail)$/, '');
-  if (list !== path && !namesOne)
-    return `${list}?${new URLSearchParams({ namespaceId }).toString()}`;
+  if (list !== path && !namesOne) return `${list}?${new URLSearchParams({ namespaceId }).toString()}`;
   for (const [name, value] of Object.entries(fixed)) ours.set(name, value);
   return `${path}?${ours.toString()}`;
 }

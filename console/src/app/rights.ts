@@ -28,8 +28,7 @@ function matches(pattern: string, resource: string): boolean {
 
 /** Returns whether a user may change a resource. */
 export const mayWrite = (rights: Rights, resource: string): boolean =>
-  rights.isAdmin ||
-  rights.permissions.some((one) => one.action.includes('w') && matches(one.resource, resource));
+  rights.isAdmin || rights.permissions.some((one) => one.action.includes('w') && matches(one.resource, resource));
 
 /** Returns whether a user may change anything in a namespace. */
 export const mayWriteIn = (rights: Rights, namespaceId: string) => mayIn(rights, 'w', namespaceId);

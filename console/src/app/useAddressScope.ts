@@ -52,8 +52,7 @@ export function useAddressScope(rights: Rights): Scope | undefined {
   const [before, setBefore] = useState<string>();
   if (named !== undefined && named !== before) setBefore(named);
   const usual = namespaces.find((one) => one.namespace === read('namespace')) ?? namespaces[0];
-  const namespaceId =
-    named ?? before ?? (listed.isPending ? undefined : (usual?.namespace ?? 'public'));
+  const namespaceId = named ?? before ?? (listed.isPending ? undefined : (usual?.namespace ?? 'public'));
 
   useEffect(() => {
     if (bookmark !== undefined) {

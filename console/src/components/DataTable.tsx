@@ -94,8 +94,7 @@ export function DataTable<T extends object>({
               showSizeChanger: total > 10,
               pageSizeOptions: [10, 20, 50, 100],
               showTotal: (count) => t('{count} in all', { count: count.toLocaleString() }),
-              onChange: (pageNo, pageSize) =>
-                onPage?.({ pageNo: pageSize === paging.pageSize ? pageNo : 1, pageSize }),
+              onChange: (pageNo, pageSize) => onPage?.({ pageNo: pageSize === paging.pageSize ? pageNo : 1, pageSize }),
             }
           : { pageSize: WHOLE_LIST_ROWS, hideOnSinglePage: true, showSizeChanger: false }
       }

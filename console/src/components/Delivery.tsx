@@ -24,8 +24,7 @@ export function Delivery({ subject, isGray }: Props) {
     queryKey: ['configs', 'delivery', subject],
     queryFn: () => readDelivery(subject),
     gcTime: 0,
-    refetchInterval: ({ state }) =>
-      state.data?.lagging.length ? LAGGING_POLL_MILLIS : POLL_MILLIS,
+    refetchInterval: ({ state }) => (state.data?.lagging.length ? LAGGING_POLL_MILLIS : POLL_MILLIS),
   });
   const look = { showIcon: true, role: 'status', className: 'delivery gap-below' };
   if (error) {
@@ -59,9 +58,7 @@ export function Delivery({ subject, isGray }: Props) {
         !isGray &&
         all > 0 && <span className="wide-only">{t('Counted by what is published now')}</span>
       }
-      description={
-        !isComplete && <Laggards counts={data} namesConfigs={typeof subject === 'number'} />
-      }
+      description={!isComplete && <Laggards counts={data} namesConfigs={typeof subject === 'number'} />}
     />
   );
 }
@@ -79,9 +76,7 @@ function Laggards({ counts, namesConfigs }: { counts: Counts; namesConfigs: bool
               <code>{plain(one.ip)}</code>
               {one.app !== '' && <span>{plain(one.app)}</span>}
               {namesConfigs && <span>{plain(one.dataId)}</span>}
-              <Tag>
-                {one.away ? t('Was told, and has not asked again') : t('Has not fetched it yet')}
-              </Tag>
+              <Tag>{one.away ? t('Was told, and has not asked again') : t('Has not fetched it yet')}</Tag>
             </li>
           ))}
           {unnamed > 0 && <li>{t('and {count} more', { count: unnamed })}</li>}

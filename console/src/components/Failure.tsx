@@ -22,12 +22,9 @@ function translate({ status, code, message, coded }: ApiError, t: Translate): st
 /** Returns what went wrong, in the words of the server where it gave some. */
 export function explain(error: unknown, t: Translate): string {
   if (error instanceof SilenceError) {
-    return t(
-      'The server has not answered in {seconds} s. A change may have been made all the same.',
-      {
-        seconds: error.seconds,
-      },
-    );
+    return t('The server has not answered in {seconds} s. A change may have been made all the same.', {
+      seconds: error.seconds,
+    });
   }
   if (error instanceof ApiError) {
     if (error.isUnreachable) return t('The server does not answer. Check that the node runs.');
@@ -44,14 +41,7 @@ export function Failure({ error, retry }: { error: unknown; retry: () => void })
   const { t } = useTranslation();
   const again = <Button onClick={retry}>{t('Try again')}</Button>;
   if (error instanceof ApiError && error.isDenied) return <Denied extra={again} />;
-  return (
-    <Result
-      status="warning"
-      title={t('This could not be loaded')}
-      subTitle={explain(error, t)}
-      extra={again}
-    />
-  );
+  return <Result status="warning" title={t('This could not be loaded')} subTitle={explain(error, t)} extra={again} />;
 }
 
 /** Stands where the user has no right to look. */

@@ -124,17 +124,13 @@ export function Findings({ status, withReviews }: { status: ClusterStatus; withR
       troubled.isSuccess &&
       !reviews.isPending &&
       !recent.isPending &&
-      !isOffline && (
-        <Alert type="success" showIcon title={t('Nothing needs your attention.')} />
-      )
+      !isOffline && <Alert type="success" showIcon title={t('Nothing needs your attention.')} />
     );
   }
   const alertsOf = (severe: boolean) =>
     groupsOf(findings)
       .filter(({ cause }) => isSevere(cause) === severe)
-      .map((group) => (
-        <FindingAlert key={keyOf(group.cause)} status={status} {...group} />
-      ));
+      .map((group) => <FindingAlert key={keyOf(group.cause)} status={status} {...group} />);
   return (
     <div className="findings">
       {alertsOf(true)}

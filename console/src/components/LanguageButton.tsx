@@ -8,12 +8,7 @@ export function LanguageButton() {
   const next = catalogueAfter(useTranslation().language);
   const { setLanguage } = useLook();
   return (
-    <Button
-      type="text"
-      icon={<GlobalOutlined />}
-      onClick={() => setLanguage(next.language)}
-      aria-label={next.name}
-    >
+    <Button type="text" icon={<GlobalOutlined />} onClick={() => setLanguage(next.language)} aria-label={next.name}>
       <span className="wide-only">{next.name}</span>
     </Button>
   );

@@ -28,9 +28,7 @@ export function Metadata({ values }: { values: Values }) {
       {rest.length > 0 && (
         <Tooltip
           trigger={['hover', 'focus']}
-          title={
-            <div className="lines">{rest.map(([key, value]) => plain(`${key}=${value}`)).join('\n')}</div>
-          }
+          title={<div className="lines">{rest.map(([key, value]) => plain(`${key}=${value}`)).join('\n')}</div>}
         >
           <Tag tabIndex={0}>+{rest.length}</Tag>
         </Tooltip>
@@ -43,8 +41,7 @@ export type Row = [key: string, value: string];
 
 export const toRows = (values: Values): Row[] => Object.entries(values);
 
-export const fromRows = (rows: Row[]): Values =>
-  Object.fromEntries(rows.filter(([key]) => key !== ''));
+export const fromRows = (rows: Row[]): Values => Object.fromEntries(rows.filter(([key]) => key !== ''));
 
 interface EditorProps {
   value?: Row[];
@@ -54,8 +51,7 @@ interface EditorProps {
 /** Edits metadata as rows of keys and values. */
 export function MetadataEditor({ value = [], onChange = () => undefined }: EditorProps) {
   const { t } = useTranslation();
-  const replace = (index: number, row: Row) =>
-    onChange(value.map((old, i) => (i === index ? row : old)));
+  const replace = (index: number, row: Row) => onChange(value.map((old, i) => (i === index ? row : old)));
   return (
     <div className="metadata">
       {value.map(([key, text], index) => (
@@ -80,12 +76,7 @@ export function MetadataEditor({ value = [], onChange = () => undefined }: Edito
           />
         </div>
       ))}
-      <Button
-        type="dashed"
-        icon={<PlusOutlined />}
-        onClick={() => onChange([...value, ['', '']])}
-        block
-      >
+      <Button type="dashed" icon={<PlusOutlined />} onClick={() => onChange([...value, ['', '']])} block>
         {t('Add an entry')}
       </Button>
     </div>

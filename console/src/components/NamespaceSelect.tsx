@@ -5,10 +5,7 @@ import { labelOf } from '../app/useAddressScope';
 import { NamespaceTag } from './NamespaceTag';
 
 /** Choice of one of some namespaces, in which the protected ones are marked. */
-export function NamespaceSelect({
-  among,
-  ...select
-}: SelectProps<string> & { among: Namespace[] }) {
+export function NamespaceSelect({ among, ...select }: SelectProps<string> & { among: Namespace[] }) {
   const scope = useScope();
   return (
     <Select<string>
@@ -18,11 +15,7 @@ export function NamespaceSelect({
       options={among.map(({ namespace: id }) => ({
         value: id,
         title: labelOf(among, id),
-        label: protectionOf(scope, id) ? (
-          <NamespaceTag scope={scope} id={id} />
-        ) : (
-          labelOf(among, id)
-        ),
+        label: protectionOf(scope, id) ? <NamespaceTag scope={scope} id={id} /> : labelOf(among, id),
       }))}
     />
   );

@@ -15,12 +15,7 @@ export function NamespaceTag({ scope, id = scope.namespaceId }: { scope: Scope; 
     return <ProtectedTag color={protection.color}>{`${label} · ${t('protected')}`}</ProtectedTag>;
   }
   return (
-    <Tag
-      color="blue"
-      className="namespace-tag"
-      title={t('Namespace')}
-      icon={<ApartmentOutlined aria-hidden />}
-    >
+    <Tag color="blue" className="namespace-tag" title={t('Namespace')} icon={<ApartmentOutlined aria-hidden />}>
       {label}
     </Tag>
   );

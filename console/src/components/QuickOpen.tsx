@@ -1,9 +1,4 @@
-import {
-  AppstoreOutlined,
-  FileSearchOutlined,
-  FileTextOutlined,
-  SearchOutlined,
-} from '@ant-design/icons';
+import { AppstoreOutlined, FileSearchOutlined, FileTextOutlined, SearchOutlined } from '@ant-design/icons';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Input, Modal } from 'antd';
 import { useDeferredValue, useState } from 'react';
@@ -124,9 +119,7 @@ function Finder({ onClose }: { onClose: () => void }) {
           }
         }}
       />
-      {hits.data?.length === 0 && (
-        <p className="muted no-hits">{t('Nothing in this namespace has such a name.')}</p>
-      )}
+      {hits.data?.length === 0 && <p className="muted no-hits">{t('Nothing in this namespace has such a name.')}</p>}
       <ul className="hits" role="listbox" id="hits" aria-label={t('Find')}>
         {found.map((hit, index) => (
           <li

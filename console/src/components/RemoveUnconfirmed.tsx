@@ -14,8 +14,7 @@ export function RemoveUnconfirmed({ place }: { place?: ServiceKey }) {
   const confirm = useConfirm(place ? 'namespace' : 'server');
   if (!(place ? canWrite : isAdmin)) return null;
 
-  const about = (nodes: string[], text: Text) =>
-    nodes.length > 0 && <p>{t(text, { nodes: nodes.join(', ') })}</p>;
+  const about = (nodes: string[], text: Text) => nodes.length > 0 && <p>{t(text, { nodes: nodes.join(', ') })}</p>;
   const change = async () => {
     const { removed, silentNodes, olderNodes } = await removeUnconfirmed(place);
     if (silentNodes.length + olderNodes.length === 0) return;
@@ -23,10 +22,7 @@ export function RemoveUnconfirmed({ place }: { place?: ServiceKey }) {
       title: t('Removed {count} unconfirmed {count:instance|instances}', { count: removed }),
       content: (
         <>
-          {about(
-            silentNodes,
-            'These nodes did not answer, so they may still list unconfirmed instances: {nodes}',
-          )}
+          {about(silentNodes, 'These nodes did not answer, so they may still list unconfirmed instances: {nodes}')}
           {about(
             olderNodes,
             'These nodes run an older release, so they remove the instances of their clients after the usual timeouts: {nodes}',

@@ -2,12 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Divider } from 'antd';
 import { useEffect, useState } from 'react';
 import { readSignOn, redirectAddress } from '../api/signOn';
-import {
-  forgetProblemAtStart,
-  goToProvider,
-  problemAtStart,
-  type SignOnProblem,
-} from '../app/signOn';
+import { forgetProblemAtStart, goToProvider, problemAtStart, type SignOnProblem } from '../app/signOn';
 import { useTranslation } from '../i18n';
 import { explain } from './Failure';
 

@@ -3,8 +3,7 @@ import type { ConfigKey, ServiceKey } from '../api/types';
 const query = (key: object) => new URLSearchParams(Object.entries(key) as [string, string][]);
 
 /** Address of a page in a namespace. */
-export const pathIn = (path: string, namespaceId: string): string =>
-  `${path}?${query({ namespaceId }).toString()}`;
+export const pathIn = (path: string, namespaceId: string): string => `${path}?${query({ namespaceId }).toString()}`;
 
 /** Address of the page of a configuration. */
 export const configPath = ({ namespaceId, groupName, dataId }: ConfigKey): string =>

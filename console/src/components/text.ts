@@ -14,9 +14,7 @@ function pictureOf(control: string): string {
  * pictures, and marks of writing direction their code.
  */
 export function plain(text: string): string {
-  return text
-    .replace(/\p{Cc}/gu, pictureOf)
-    .replace(/[\u200b-\u200f\u2028-\u202e\u2060-\u2069\ufeff]/g, codeOf);
+  return text.replace(/\p{Cc}/gu, pictureOf).replace(/[\u200b-\u200f\u2028-\u202e\u2060-\u2069\ufeff]/g, codeOf);
 }
 
 /** The commas and semicolons that separate the values of a list, in English and in Chinese. */

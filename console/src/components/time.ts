@@ -15,8 +15,7 @@ export function clock(millis: number): string {
 const UTC_TIME = /(?<= )\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ(?![\w./-])/g;
 
 /** Replaces the ISO 8601 times in a node's text with times in the zone of the browser. */
-export const withLocalTimes = (text: string): string =>
-  text.replace(UTC_TIME, (time) => clock(Date.parse(time)));
+export const withLocalTimes = (text: string): string => text.replace(UTC_TIME, (time) => clock(Date.parse(time)));
 
 const UNITS: [Intl.RelativeTimeFormatUnit, number][] = [
   ['day', 86_400_000],

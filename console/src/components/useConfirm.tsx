@@ -21,9 +21,7 @@ interface Question {
  *
  * @param reach where the change is made; the question names the namespace
  */
-export function useConfirm(
-  reach: 'namespace' | 'server' = 'namespace',
-): (question: Question) => void {
+export function useConfirm(reach: 'namespace' | 'server' = 'namespace'): (question: Question) => void {
   const { modal } = App.useApp();
   const { t } = useTranslation();
   const scope = useScope();

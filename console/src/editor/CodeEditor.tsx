@@ -55,11 +55,7 @@ export function CodeEditor({ value, format, label, line = 0, onChange, onSave }:
         EditorState.readOnly.of(isReadOnly),
         EditorView.contentAttributes.of({ 'aria-label': label, 'aria-describedby': 'editor-hint' }),
         EditorView.updateListener.of((update) => {
-          if (
-            !update.docChanged ||
-            update.transactions.some((one) => one.annotation(Transaction.remote))
-          )
-            return;
+          if (!update.docChanged || update.transactions.some((one) => one.annotation(Transaction.remote))) return;
           const changes: Change[] = [];
           update.changes.iterChanges((from, to, _from, _to, inserted) => {
             changes.push({ from, to, insert: inserted.toString() });
@@ -93,10 +89,7 @@ export function CodeEditor({ value, format, label, line = 0, onChange, onSave }:
       editor.dispatch({
         changes: { from: 0, to: editor.state.doc.length, insert: shown },
         // Undo must not lead back to the empty editor of before the first text.
-        annotations: [
-          Transaction.remote.of(true),
-          Transaction.addToHistory.of(editor.state.doc.length > 0),
-        ],
+        annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(editor.state.doc.length > 0)],
       });
     }
   }, [value, isReadOnly, label, spoken]);

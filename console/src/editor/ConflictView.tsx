@@ -44,12 +44,9 @@ export function ConflictView({ base, theirs, ours, onMerged }: Props) {
       <div className="conflict-foot">
         <span>
           {open > 0
-            ? t(
-                'Both changed the same lines in {count} {count:place|places}. Choose what to keep.',
-                {
-                  count: open,
-                },
-              )
+            ? t('Both changed the same lines in {count} {count:place|places}. Choose what to keep.', {
+                count: open,
+              })
             : t('All changes fit together.')}
         </span>
         <Button type="primary" disabled={open > 0} onClick={() => onMerged(join(regions, choices))}>
@@ -74,9 +71,7 @@ function Same({ lines }: { lines: string[] }) {
 }
 
 const column = (lines: string[], isChanged: boolean) => (
-  <pre className={isChanged ? 'changed' : ''}>
-    {lines.length === 0 ? <i>∅</i> : lines.map(shown).join('\n')}
-  </pre>
+  <pre className={isChanged ? 'changed' : ''}>{lines.length === 0 ? <i>∅</i> : lines.map(shown).join('\n')}</pre>
 );
 
 interface ChangedProps {

@@ -11,8 +11,7 @@ export function lineEndOf(text: string): string {
   return ['\r\n', '\r'].reduce((most, end) => (countOf(end) > countOf(most) ? end : most), '\n');
 }
 
-export const lineEndName = (text: string): string =>
-  lineEndOf(text).replace('\r', 'CR').replace('\n', 'LF');
+export const lineEndName = (text: string): string => lineEndOf(text).replace('\r', 'CR').replace('\n', 'LF');
 
 /** Replacement of a part; its positions count each line end as one character. */
 export interface Change {

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { compare, join } from './merge';
 
-const kinds = (base: string, theirs: string, ours: string) =>
-  compare(base, theirs, ours).map((region) => region.kind);
+const kinds = (base: string, theirs: string, ours: string) => compare(base, theirs, ours).map((region) => region.kind);
 
 test('joins changes of different lines', () => {
   const regions = compare('a\nb\nc\nd\ne', 'a\nB\nc\nd\ne', 'a\nb\nc\nd\nE\nf');

@@ -86,7 +86,7 @@ export function compare(base: string, theirs: string, ours: string): Region[] {
     let end = from;
     let theirGrowth = 0;
     let ourGrowth = 0;
-    for (let before = -1; before !== theirChanges.length + ourChanges.length; ) {
+    for (let before = -1; before !== theirChanges.length + ourChanges.length;) {
       before = theirChanges.length + ourChanges.length;
       const their = take(theirChanges, end);
       const our = take(ourChanges, their.end);

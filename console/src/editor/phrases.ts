@@ -2,5 +2,4 @@ import { EditorState, type Extension } from '@codemirror/state';
 import { catalogueOf, type Language } from '../i18n';
 
 /** Translates the texts of CodeMirror itself. */
-export const phrases = (language: Language): Extension =>
-  EditorState.phrases.of(catalogueOf(language).editor);
+export const phrases = (language: Language): Extension => EditorState.phrases.of(catalogueOf(language).editor);

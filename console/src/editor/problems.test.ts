@@ -2,8 +2,7 @@ import { expect, test } from 'vitest';
 import { translator } from '../i18n';
 import { describe, findProblems } from './problems';
 
-const places = (format: string, text: string) =>
-  findProblems(format, text).map((one) => `${one.severity} ${one.from}`);
+const places = (format: string, text: string) => findProblems(format, text).map((one) => `${one.severity} ${one.from}`);
 
 test.each([
   ['json', '{"a": [1, 2]}'],

@@ -31,8 +31,7 @@ const OF_YAML: Partial<Record<ErrorCode, Text>> = {
   TAG_RESOLVE_FAILED: 'the tag is unknown',
 };
 
-export const describe = ({ message, text, values }: Problem, t: Translate): string =>
-  t.instead(message, text, values);
+export const describe = ({ message, text, values }: Problem, t: Translate): string => t.instead(message, text, values);
 
 const at = (offset: number, content: string, message: string, text: Text = SYNTAX): Problem => {
   const from = Math.max(0, Math.min(offset, content.length - 1));
@@ -70,15 +69,13 @@ function inYaml(text: string): Problem[] {
     return [at(wideColon.index + wideColon[0].length - 1, text, message, message)];
   }
   return documents.flatMap(({ errors, warnings }) =>
-    [...errors, ...warnings].map(
-      ({ pos, message, name, code }): Problem => ({
-        from: Math.min(pos[0], text.length),
-        to: Math.min(Math.max(...pos), text.length),
-        message,
-        text: OF_YAML[code] ?? SYNTAX,
-        severity: name === 'YAMLWarning' ? 'warning' : 'error',
-      }),
-    ),
+    [...errors, ...warnings].map(({ pos, message, name, code }): Problem => ({
+      from: Math.min(pos[0], text.length),
+      to: Math.min(Math.max(...pos), text.length),
+      message,
+      text: OF_YAML[code] ?? SYNTAX,
+      severity: name === 'YAMLWarning' ? 'warning' : 'error',
+    })),
   );
 }
 

@@ -51,7 +51,10 @@ test('the code uses every text', () => {
 });
 
 test('the code gives a value for each placeholder', () => {
-  for (const { expression, arguments: [text, values] } of NODES.filter(ts.isCallExpression)) {
+  for (const {
+    expression,
+    arguments: [text, values],
+  } of NODES.filter(ts.isCallExpression)) {
     if (!ts.isIdentifier(expression) || expression.text !== 't') continue;
     if (!text || !ts.isStringLiteralLike(text)) continue;
     if (values && !ts.isObjectLiteralExpression(values)) continue;

@@ -45,13 +45,10 @@ export const memberOf = (response: object | undefined, name: string): unknown =>
 
 /** Replaces `{name}` by a value, and `{name:one|many}` by the word that fits the number. */
 export const fill = (text: string, values: Values = {}): string =>
-  text.replace(
-    /\{(\w+)(?::([^|}]*)\|([^}]*))?\}/g,
-    (whole, name: string, one?: string, many?: string) => {
-      const value = String(values[name] ?? whole);
-      return (value === '1' ? one : many) ?? value;
-    },
-  );
+  text.replace(/\{(\w+)(?::([^|}]*)\|([^}]*))?\}/g, (whole, name: string, one?: string, many?: string) => {
+    const value = String(values[name] ?? whole);
+    return (value === '1' ? one : many) ?? value;
+  });
 
 /** Returns the function that gives texts in a language. */
 export function translator(language: Language): Translate {
@@ -60,10 +57,8 @@ export function translator(language: Language): Translate {
   const t = (text: Text, values?: Values) => fill(texts[text] ?? text, values);
   const field: Translate['field'] = (response, name) =>
     (memberOf(response, name + suffix) as string | null | undefined) ?? response[name] ?? '';
-  const error: Translate['error'] = (coded) =>
-    (memberOf(coded, language) as string | undefined) ?? coded.en;
-  const instead: Translate['instead'] = (english, text, values) =>
-    language === 'en' ? english : t(text, values);
+  const error: Translate['error'] = (coded) => (memberOf(coded, language) as string | undefined) ?? coded.en;
+  const instead: Translate['instead'] = (english, text, values) => (language === 'en' ? english : t(text, values));
   const user = (name: string) => {
     if (name === '(operator)' || name === '(server)') return t(name);
     return name.replace(/^link (\S+)$/, (_, link: string) => t('link {name}', { name: link }));

@@ -25,10 +25,7 @@ export default function AccessPage() {
   }
   return (
     <>
-      <Heading
-        title={t('Access')}
-        note={t('Users have roles, and roles have permissions for namespaces or groups.')}
-      />
+      <Heading title={t('Access')} note={t('Users have roles, and roles have permissions for namespaces or groups.')} />
       <OpenAccess className="gap-below" />
       <Tabs
         // Bookmarks may still name the former tab of permissions.

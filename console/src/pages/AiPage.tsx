@@ -41,11 +41,7 @@ export default function AiPage() {
     <>
       <Heading title={<InNamespace>{t('AI registry')}</InNamespace>}>
         {access === 'allowed' && (
-          <Button
-            type="primary"
-            icon={<PlusOutlined aria-hidden />}
-            onClick={() => setCreating(true)}
-          >
+          <Button type="primary" icon={<PlusOutlined aria-hidden />} onClick={() => setCreating(true)}>
             {t(NEW[kind])}
           </Button>
         )}
@@ -58,9 +54,7 @@ export default function AiPage() {
           )}
         />
       )}
-      {isCreating && (kind === 'mcp' || kind === 'agents') && (
-        <VersionDialog kind={kind} onClose={close} />
-      )}
+      {isCreating && (kind === 'mcp' || kind === 'agents') && <VersionDialog kind={kind} onClose={close} />}
       {isCreating && kind === 'skills' && <SkillDialog onClose={close} />}
       {isCreating && kind === 'prompts' && <PromptDialog onClose={close} />}
       <Tabs
@@ -86,18 +80,12 @@ function Entries({ kind }: { kind: Kind | AssetKind }) {
   const filter = { namespaceId, name, pageNo, pageSize };
   const entries = useQuery({
     queryKey: ['configs', 'ai', kind, filter],
-    queryFn: (): Promise<Page<Row>> =>
-      (isAsset ? listAssets(kind, filter) : listEntries(kind, filter)),
+    queryFn: (): Promise<Page<Row>> => (isAsset ? listAssets(kind, filter) : listEntries(kind, filter)),
   });
   return (
     <>
       <div className="filters">
-        <SearchField
-          main
-          value={name}
-          label={t('Name')}
-          onSearch={(wanted) => setState({ name: wanted })}
-        />
+        <SearchField main value={name} label={t('Name')} onSearch={(wanted) => setState({ name: wanted })} />
       </div>
       <DataTable<Row>
         query={entries}

@@ -28,10 +28,7 @@ export default function ClientsPage() {
   });
   return (
     <>
-      <Heading
-        title={t('Clients')}
-        note={t('What each program has registered, subscribes to and listens to')}
-      />
+      <Heading title={t('Clients')} note={t('What each program has registered, subscribes to and listens to')} />
       {clients.data?.pageItems.some((one) => one.app === '' && one.grpcPorts.length > 0) && (
         <p className="muted">
           {t(
@@ -126,9 +123,7 @@ function Place({ at }: { at: { namespaceId: string; groupName: string } }) {
   const { namespaces } = useScope();
   const namespace = namespaces.find((one) => one.namespace === at.namespaceId);
   const isPublic = at.namespaceId === '' || at.namespaceId === 'public';
-  const parts = isPublic
-    ? [at.groupName]
-    : [at.groupName, namespace?.namespaceShowName ?? at.namespaceId];
+  const parts = isPublic ? [at.groupName] : [at.groupName, namespace?.namespaceShowName ?? at.namespaceId];
   return <span className="muted">{plain(parts.join(' · '))}</span>;
 }
 

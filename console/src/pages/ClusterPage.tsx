@@ -61,9 +61,7 @@ export default function ClusterPage() {
               <>
                 <span className="address">{plain(node.address)}</span>
                 {node.self && <span className="muted"> {t('this one')}</span>}
-                {node.problem && (
-                  <div className="problem">{plain(t.field(node, 'problem'))}</div>
-                )}
+                {node.problem && <div className="problem">{plain(t.field(node, 'problem'))}</div>}
               </>
             ),
           },
@@ -77,8 +75,7 @@ export default function ClusterPage() {
             title: t('Log'),
             align: 'right',
             responsive: ['sm'],
-            render: (_, node) =>
-              isOffline || noLeaderSince !== undefined ? '–' : <Lag node={node} newest={newest} />,
+            render: (_, node) => (isOffline || noLeaderSince !== undefined ? '–' : <Lag node={node} newest={newest} />),
           },
           {
             title: t('gRPC connections'),
@@ -90,20 +87,14 @@ export default function ClusterPage() {
             title: t('Memory'),
             responsive: ['md'],
             render: (_, { resources }) =>
-              resources && (
-                <Share name={t('Memory')} used={resources.heapUsed} all={resources.heapMax} />
-              ),
+              resources && <Share name={t('Memory')} used={resources.heapUsed} all={resources.heapMax} />,
           },
           {
             title: t('Disk'),
             responsive: ['md'],
             render: (_, { resources }) =>
               resources && (
-                <Share
-                  name={t('Disk')}
-                  used={resources.diskTotal - resources.diskFree}
-                  all={resources.diskTotal}
-                />
+                <Share name={t('Disk')} used={resources.diskTotal - resources.diskFree} all={resources.diskTotal} />
               ),
           },
           {

@@ -47,13 +47,7 @@ export default function ComparePage() {
       <div className="filters">
         <div className="labelled">
           <label htmlFor="source">{t('Source')}</label>
-          <NamespaceSelect
-            id="source"
-            className="medium"
-            among={namespaces}
-            value={namespaceId}
-            onChange={choose}
-          />
+          <NamespaceSelect id="source" className="medium" among={namespaces} value={namespaceId} onChange={choose} />
         </div>
         <ArrowRightOutlined aria-hidden />
         <div className="labelled">
@@ -68,10 +62,7 @@ export default function ComparePage() {
           />
         </div>
         {target !== undefined && (
-          <Button
-            icon={<SwapOutlined aria-hidden />}
-            onClick={() => void navigate(comparePath(target, namespaceId))}
-          >
+          <Button icon={<SwapOutlined aria-hidden />} onClick={() => void navigate(comparePath(target, namespaceId))}>
             {t('Swap')}
           </Button>
         )}
@@ -118,27 +109,15 @@ function Comparison({ source, target }: { source: string; target: string }) {
   const counts = pairs.data?.counts;
   const counted = (text: Text, count: number | undefined) => `${t(text)} ${count ?? ''}`;
   const toggle = (place: string) =>
-    setExpanded(
-      expanded.includes(place) ? expanded.filter((one) => one !== place) : [...expanded, place],
-    );
+    setExpanded(expanded.includes(place) ? expanded.filter((one) => one !== place) : [...expanded, place]);
   // The versions that the page shows now are promoted.
-  const shown = (pair: Pair) =>
-    pairs.data?.pageItems.find((one) => placeOf(one) === placeOf(pair)) ?? pair;
+  const shown = (pair: Pair) => pairs.data?.pageItems.find((one) => placeOf(one) === placeOf(pair)) ?? pair;
 
   return (
     <>
       <div className="filters">
-        <SearchField
-          main
-          value={dataId}
-          label={t('Data ID')}
-          onSearch={(next) => setFilter({ dataId: next })}
-        />
-        <SearchField
-          value={groupName}
-          label={t('Group')}
-          onSearch={(next) => setFilter({ groupName: next })}
-        />
+        <SearchField main value={dataId} label={t('Data ID')} onSearch={(next) => setFilter({ dataId: next })} />
+        <SearchField value={groupName} label={t('Group')} onSearch={(next) => setFilter({ groupName: next })} />
         <Segmented
           className="wrapping"
           aria-label={t('Show')}
@@ -147,10 +126,7 @@ function Comparison({ source, target }: { source: string; target: string }) {
           options={[
             {
               value: UNEQUAL,
-              label: counted(
-                'All differences',
-                counts && counts.missing + counts.different + counts.extra,
-              ),
+              label: counted('All differences', counts && counts.missing + counts.different + counts.extra),
             },
             ...(Object.keys(STATES) as PairState[]).map((value) => ({
               value,
@@ -162,11 +138,7 @@ function Comparison({ source, target }: { source: string; target: string }) {
       {mayWriteIn(target) && (
         <div className="selection">
           <span>{t('{count} selected', { count: selected.length })}</span>
-          <Button
-            type="primary"
-            disabled={selected.length === 0}
-            onClick={() => setPromoted(selected.map(shown))}
-          >
+          <Button type="primary" disabled={selected.length === 0} onClick={() => setPromoted(selected.map(shown))}>
             {t('Promote to {name} …', { name: labelOf(namespaces, target) })}
           </Button>
           {selected.length > 0 && (
@@ -211,10 +183,7 @@ function Comparison({ source, target }: { source: string; target: string }) {
           {
             title: t('Data ID'),
             render: (_, one) => (
-              <Name
-                text={one.dataId}
-                to={configPath({ ...one, namespaceId: one.source ? source : target })}
-              />
+              <Name text={one.dataId} to={configPath({ ...one, namespaceId: one.source ? source : target })} />
             ),
           },
           {
@@ -252,12 +221,7 @@ function Comparison({ source, target }: { source: string; target: string }) {
         ]}
       />
       {promoted && (
-        <TransferPairsDialog
-          source={source}
-          target={target}
-          pairs={promoted}
-          onClose={() => setPromoted(null)}
-        />
+        <TransferPairsDialog source={source} target={target} pairs={promoted} onClose={() => setPromoted(null)} />
       )}
     </>
   );

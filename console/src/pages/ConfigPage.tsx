@@ -73,8 +73,7 @@ function StoredConfig({ place }: { place: ConfigKey }) {
   }
   const { current, grays } = config.data;
   const parts = { place, current, grays };
-  const showsDelivery =
-    isFollowing || state.tab === 'listeners' || (state.tab === 'gray' && grays.length > 0);
+  const showsDelivery = isFollowing || state.tab === 'listeners' || (state.tab === 'gray' && grays.length > 0);
   // After a publication for all clients, listeners on a gray release count as held back.
   const countsGray = grays.length > 0 && (state.tab === 'gray' || !isFollowing);
 
@@ -92,9 +91,7 @@ function StoredConfig({ place }: { place: ConfigKey }) {
                 {(current.createUser ?? '') !== '' && <> · {plain(t.user(current.createUser ?? ''))}</>}
               </>
             ) : (
-              t(
-                'There is no such configuration now. If it was deleted, its history can restore it.',
-              )
+              t('There is no such configuration now. If it was deleted, its history can restore it.')
             )}
           </>
         }
@@ -144,12 +141,7 @@ function StoredConfig({ place }: { place: ConfigKey }) {
         ]}
       />
       {isRemoving && current && (
-        <RemoveDialog
-          place={place}
-          md5={current.md5}
-          hasGrays={grays.length > 0}
-          onClose={() => setRemoving(false)}
-        />
+        <RemoveDialog place={place} md5={current.md5} hasGrays={grays.length > 0} onClose={() => setRemoving(false)} />
       )}
     </>
   );

@@ -85,9 +85,7 @@ export default function ConfigsPage() {
       if (count === 0) return;
       modal.warning({
         title: t('{count} gray {count:release is|releases are} not in the export', { count }),
-        content: t(
-          'It has the contents for all clients. A comment in its file .metadata.yml names the gray releases.',
-        ),
+        content: t('It has the contents for all clients. A comment in its file .metadata.yml names the gray releases.'),
         okText: t('Close'),
       });
     }, 'Exported');
@@ -113,17 +111,8 @@ export default function ConfigsPage() {
       </Heading>
       <GrayOnlyList />
       <div className="filters">
-        <SearchField
-          main
-          value={filter.dataId}
-          label={t('Data ID')}
-          onSearch={(dataId) => setFilter({ dataId })}
-        />
-        <SearchField
-          value={filter.groupName}
-          label={t('Group')}
-          onSearch={(groupName) => setFilter({ groupName })}
-        />
+        <SearchField main value={filter.dataId} label={t('Data ID')} onSearch={(dataId) => setFilter({ dataId })} />
+        <SearchField value={filter.groupName} label={t('Group')} onSearch={(groupName) => setFilter({ groupName })} />
         {!showsDeleted && (
           <>
             <SearchField

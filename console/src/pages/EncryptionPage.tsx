@@ -14,10 +14,8 @@ const POLL_MILLIS = 3_000;
 const STARTED: Text = 'The conversion has started';
 const START_EFFECT: Text =
   'If you lose the key file, you cannot read these configurations. Earlier backups, exports, set-aside files and database logs are not encrypted.';
-const NACOS_EFFECT: Text =
-  'A Nacos that uses the same tables cannot decrypt them, so its clients get encrypted text.';
-const NO_LEADER: Text =
-  'This node has no leader, so this is the last state that it knows. You cannot change it now.';
+const NACOS_EFFECT: Text = 'A Nacos that uses the same tables cannot decrypt them, so its clients get encrypted text.';
+const NO_LEADER: Text = 'This node has no leader, so this is the last state that it knows. You cannot change it now.';
 const NO_KEY: Text =
   'This node has no key. Run `pharos encryption new-key conf/keys`, copy the file to every node, set `pharos.encryption.key-file`, and restart the nodes.';
 
@@ -25,9 +23,7 @@ function stateOf({ phase, key, trouble }: Encryption): Text {
   if (phase === 'CONVERTING') return 'The nodes are converting the stored configurations.';
   if (phase === 'ERASING') return 'The nodes are erasing old copies from logs and snapshots.';
   if (trouble !== '') return 'Some configurations have not been converted.';
-  return key === ''
-    ? 'Encryption is off.'
-    : 'The configurations named cipher-* are encrypted with the key {key}.';
+  return key === '' ? 'Encryption is off.' : 'The configurations named cipher-* are encrypted with the key {key}.';
 }
 
 export default function EncryptionPage() {
@@ -66,11 +62,7 @@ export default function EncryptionPage() {
         <Button danger disabled={hasNoLeader || (key === '' && !trouble)} onClick={stop}>
           {t('Decrypt')}
         </Button>
-        <Button
-          type="primary"
-          disabled={hasNoLeader || !newest || (newest === key && !trouble)}
-          onClick={start}
-        >
+        <Button type="primary" disabled={hasNoLeader || !newest || (newest === key && !trouble)} onClick={start}>
           {t('Encrypt')}
         </Button>
       </Heading>
@@ -81,9 +73,7 @@ export default function EncryptionPage() {
         title={t(stateOf(data), { key })}
         description={trouble ? plain(t.field(data, 'trouble')) : undefined}
       />
-      {waitingFor.length > 0 && (
-        <p>{t('These nodes have not finished: {nodes}', { nodes: waitingFor.join(', ') })}</p>
-      )}
+      {waitingFor.length > 0 && <p>{t('These nodes have not finished: {nodes}', { nodes: waitingFor.join(', ') })}</p>}
       <p>
         <WithCode text={newest ? t('The newest key is `{newest}`.', { newest }) : t(NO_KEY)} />
       </p>

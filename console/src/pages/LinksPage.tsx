@@ -38,9 +38,7 @@ export default function LinksPage() {
         </Button>
       </Heading>
       <LinkList onEdit={setEdited} />
-      {edited !== null && (
-        <LinkDialog old={edited === 'new' ? null : edited} onClose={() => setEdited(null)} />
-      )}
+      {edited !== null && <LinkDialog old={edited === 'new' ? null : edited} onClose={() => setEdited(null)} />}
     </>
   );
 }
@@ -82,19 +80,10 @@ function LinkList({ onEdit }: { onEdit: (link: Link) => void }) {
         />
       ))}
       {links.data.length === 0 && (
-        <Empty
-          className="empty"
-          image={Empty.PRESENTED_IMAGE_SIMPLE}
-          description={t('There is no link yet.')}
-        />
+        <Empty className="empty" image={Empty.PRESENTED_IMAGE_SIMPLE} description={t('There is no link yet.')} />
       )}
       {links.data.map((link) => (
-        <LinkCard
-          key={link.name}
-          link={link}
-          onEdit={() => onEdit(link)}
-          onRemove={() => remove(link)}
-        />
+        <LinkCard key={link.name} link={link} onEdit={() => onEdit(link)} onRemove={() => remove(link)} />
       ))}
     </>
   );

@@ -78,11 +78,7 @@ export function LoginForm({ needsAdmin = false, username: known, onLogin, onLogO
       )}
       {!needsAdmin && (
         <Form.Item name="username" label={t('User')} rules={[{ required: true, message: '' }]}>
-          <Input
-            autoFocus={known === undefined}
-            readOnly={known !== undefined}
-            autoComplete="username"
-          />
+          <Input autoFocus={known === undefined} readOnly={known !== undefined} autoComplete="username" />
         </Form.Item>
       )}
       <Form.Item name="password" label={t('Password')} rules={[{ required: true, message: '' }]}>
@@ -102,8 +98,7 @@ export function LoginForm({ needsAdmin = false, username: known, onLogin, onLogO
       )}
       {!needsAdmin && !onLogOut && (
         <Typography.Paragraph type="secondary" className="login-help">
-          {t('No password? On the machine of a node, this makes a new one:')}{' '}
-          <code>pharos user reset nacos</code>
+          {t('No password? On the machine of a node, this makes a new one:')} <code>pharos user reset nacos</code>
         </Typography.Paragraph>
       )}
     </Form>

@@ -2,13 +2,7 @@ import { PlusOutlined } from '@ant-design/icons';
 import { useQuery } from '@tanstack/react-query';
 import { App, Button, Form, Input } from 'antd';
 import { useState } from 'react';
-import {
-  createNamespace,
-  listNamespaces,
-  removeNamespace,
-  updateNamespace,
-  type NamespaceText,
-} from '../api/cluster';
+import { createNamespace, listNamespaces, removeNamespace, updateNamespace, type NamespaceText } from '../api/cluster';
 import { listConfigs } from '../api/configs';
 import { unprotect } from '../api/review';
 import { listServices } from '../api/services';
@@ -41,8 +35,7 @@ function ConfigCount({ namespace }: { namespace: Namespace }) {
   const internal = useQuery({
     // A key that begins with 'configs' would reload every row after each change of any configuration.
     queryKey: ['internal configs', namespaceId, namespace.configCount],
-    queryFn: ({ signal }) =>
-      listConfigs({ namespaceId, internal: true, pageNo: 1, pageSize: 1 }, signal),
+    queryFn: ({ signal }) => listConfigs({ namespaceId, internal: true, pageNo: 1, pageSize: 1 }, signal),
     enabled: isReadable && namespace.configCount > 0,
   });
   if (internal.isLoading) return null;
@@ -89,14 +82,11 @@ export default function NamespacesPage() {
       change: () => removeNamespace(namespaceId),
     });
   };
-  const askRemove = (one: Namespace) =>
-    remove(one).catch((error: unknown) => void message.error(explain(error, t)));
+  const askRemove = (one: Namespace) => remove(one).catch((error: unknown) => void message.error(explain(error, t)));
   const askUnprotect = (one: Namespace) =>
     confirm({
       title: t('End the protection of {name}?', { name: plain(one.namespaceShowName) }),
-      effect: t(
-        'Everybody who may write there can then publish without an approval, also the requests that wait.',
-      ),
+      effect: t('Everybody who may write there can then publish without an approval, also the requests that wait.'),
       button: 'Unprotect',
       done: 'Saved',
       change: () => unprotect(idOf(one)),
@@ -156,9 +146,7 @@ export default function NamespacesPage() {
           {
             title: t('Description'),
             responsive: ['md'],
-            render: (_, one) => (
-              <Name text={one.type === 0 ? t('The default namespace') : (one.namespaceDesc ?? '')} />
-            ),
+            render: (_, one) => <Name text={one.type === 0 ? t('The default namespace') : (one.namespaceDesc ?? '')} />,
           },
           { title: t('Protection'), render: (_, one) => protectionCell(one) },
           {
@@ -185,14 +173,9 @@ export default function NamespacesPage() {
           },
         ]}
       />
-      {protectedId !== null && (
-        <ProtectionDialog namespaceId={protectedId} onClose={() => setProtectedId(null)} />
-      )}
+      {protectedId !== null && <ProtectionDialog namespaceId={protectedId} onClose={() => setProtectedId(null)} />}
       {edited !== null && (
-        <NamespaceDialog
-          namespace={edited === 'new' ? null : edited}
-          onClose={() => setEdited(null)}
-        />
+        <NamespaceDialog namespace={edited === 'new' ? null : edited} onClose={() => setEdited(null)} />
       )}
     </>
   );
@@ -215,9 +198,7 @@ function NamespaceDialog({ namespace, onClose }: DialogProps) {
         namespaceName: namespace?.namespaceShowName ?? '',
         namespaceDesc: namespace?.namespaceDesc ?? '',
       }}
-      change={({ id, ...text }) =>
-        namespace ? updateNamespace(namespace.namespace, text) : createNamespace(id, text)
-      }
+      change={({ id, ...text }) => (namespace ? updateNamespace(namespace.namespace, text) : createNamespace(id, text))}
       onClose={onClose}
     >
       <Form.Item name="namespaceName" label={t('Name')} rules={[{ required: true, whitespace: true }, { max: 256 }]}>

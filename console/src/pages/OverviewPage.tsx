@@ -68,9 +68,7 @@ export default function OverviewPage() {
               <li key={node.address}>
                 <span className="address">{plain(node.address)}</span>
                 <RoleTag node={node} />
-                <span className="muted">
-                  {isAdmin && node.term !== null && t('term {term}', { term: node.term })}
-                </span>
+                <span className="muted">{isAdmin && node.term !== null && t('term {term}', { term: node.term })}</span>
               </li>
             ))}
           </ul>
@@ -114,9 +112,7 @@ function Figure({ to, name, value, all = value, note }: FigureProps) {
       <span>{name}</span>
       <b>{value.toLocaleString()}</b>
       <small>
-        {all === value
-          ? note
-          : t('{count} in all namespaces that you may read', { count: all.toLocaleString() })}
+        {all === value ? note : t('{count} in all namespaces that you may read', { count: all.toLocaleString() })}
       </small>
     </Link>
   );

@@ -65,9 +65,7 @@ function Request({ request }: { request: ChangeRequest }) {
             {reverts !== undefined && (
               <>
                 {' · '}
-                <Link to={requestPath({ namespaceId, id: reverts })}>
-                  {t('Undoes request #{id}', { id: reverts })}
-                </Link>
+                <Link to={requestPath({ namespaceId, id: reverts })}>{t('Undoes request #{id}', { id: reverts })}</Link>
               </>
             )}
           </>

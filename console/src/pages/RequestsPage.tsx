@@ -34,9 +34,7 @@ export default function RequestsPage() {
     [titleOf(one, t), one.note, one.author, ...one.dataIds].some((part) =>
       part.toLowerCase().includes(text.trim().toLowerCase()),
     );
-  const found = requests.data
-    ?.filter(fits)
-    .sort((a, b) => Number(isPending(b)) - Number(isPending(a)));
+  const found = requests.data?.filter(fits).sort((a, b) => Number(isPending(b)) - Number(isPending(a)));
   const page = found && {
     totalCount: found.length,
     pageNumber: pageNo,

@@ -37,17 +37,12 @@ export default function SearchPage() {
   );
   const results = () => {
     if (!isAsked)
-      return empty(
-        t(
-          'Type a text, or a key such as spring.datasource.url, which is also found where it is nested.',
-        ),
-      );
+      return empty(t('Type a text, or a key such as spring.datasource.url, which is also found where it is nested.'));
     if (error) return <Failure error={error} retry={() => void refetch()} />;
     if (!data) return <Spin className="page-spin" delay={250} />;
     return (
       <Spin spinning={isPlaceholderData} delay={250}>
-        {data.pageItems.length === 0 &&
-          empty(t('No configuration that you may read has this text.'))}
+        {data.pageItems.length === 0 && empty(t('No configuration that you may read has this text.'))}
         {data.pageItems.map((hit) => (
           <Hit key={configPath(hit)} hit={hit} />
         ))}

@@ -135,10 +135,7 @@ function Summary({ place, service }: Props) {
             <Tooltip
               title={
                 count > 0 &&
-                t(
-                  'It still has {count} {count:instance|instances}. It can be deleted when they are gone.',
-                  { count },
-                )
+                t('It still has {count} {count:instance|instances}. It can be deleted when they are gone.', { count })
               }
             >
               <Button danger disabled={instances.isPending || count > 0} onClick={remove}>
@@ -207,11 +204,7 @@ function Clusters({ place, service }: Props) {
         />
       )}
       <div className="filters">
-        <SearchField
-          value={filter.address}
-          label={t('IP or IP:port')}
-          onSearch={(address) => setFilter({ address })}
-        />
+        <SearchField value={filter.address} label={t('IP or IP:port')} onSearch={(address) => setFilter({ address })} />
         <StateFilter value={filter.state} onChange={(state) => setFilter({ state })} />
       </div>
       {clusters.map((cluster) => (

@@ -45,8 +45,7 @@ export default function ServicesPage() {
     placeholderData: keepPreviousData,
     enabled: !findsAddress,
   });
-  const isFiltered =
-    filter.name !== '' || filter.group !== '' || filter.state !== '' || filter.withInstances;
+  const isFiltered = filter.name !== '' || filter.group !== '' || filter.state !== '' || filter.withInstances;
 
   return (
     <>
@@ -64,17 +63,11 @@ export default function ServicesPage() {
           label={t('Service')}
           onSearch={(name) => setFilter({ name, address: '' })}
         />
-        <SearchField
-          value={filter.group}
-          label={t('Group')}
-          onSearch={(group) => setFilter({ group, address: '' })}
-        />
+        <SearchField value={filter.group} label={t('Group')} onSearch={(group) => setFilter({ group, address: '' })} />
         <SearchField
           value={address}
           label={t('IP or IP:port')}
-          onSearch={(wanted) =>
-            setFilter({ address: wanted, name: '', group: '', state: '', withInstances: false })
-          }
+          onSearch={(wanted) => setFilter({ address: wanted, name: '', group: '', state: '', withInstances: false })}
         />
         <StateFilter value={filter.state} onChange={(state) => setFilter({ state, address: '' })} />
         <Checkbox
@@ -94,13 +87,7 @@ export default function ServicesPage() {
           sorting={filter}
           onSort={setFilter}
           rowKey={servicePath}
-          empty={
-            isFiltered ? (
-              t('No service fits. Search for less, or in another namespace.')
-            ) : (
-              <FirstInstance />
-            )
-          }
+          empty={isFiltered ? t('No service fits. Search for less, or in another namespace.') : <FirstInstance />}
           columns={[
             {
               key: 'NAME',
@@ -130,9 +117,7 @@ export default function ServicesPage() {
                 one.isProtected && (
                   <Tooltip
                     trigger={['hover', 'focus']}
-                    title={t(
-                      'Too few instances are healthy, so clients get all of them, also unhealthy ones.',
-                    )}
+                    title={t('Too few instances are healthy, so clients get all of them, also unhealthy ones.')}
                   >
                     <Tag color="orange" tabIndex={0}>
                       {t('Protected')}

@@ -32,23 +32,16 @@ export default function WebhooksPage() {
   }
   return (
     <>
-      <Heading
-        title={t('Webhooks')}
-        note={t('Tell a chat or a program what has happened. Contents are never sent.')}
-      >
+      <Heading title={t('Webhooks')} note={t('Tell a chat or a program what has happened. Contents are never sent.')}>
         <Button type="primary" icon={<PlusOutlined aria-hidden />} onClick={() => setEdited('new')}>
           {t('New webhook')}
         </Button>
       </Heading>
       <WebhookList onEdit={setEdited} />
       <p className="note">
-        {t(
-          'Receivers must be in pharos.webhooks.allowed-networks, which by default excludes loopback addresses.',
-        )}
+        {t('Receivers must be in pharos.webhooks.allowed-networks, which by default excludes loopback addresses.')}
       </p>
-      {edited !== null && (
-        <WebhookDialog old={edited === 'new' ? null : edited} onClose={() => setEdited(null)} />
-      )}
+      {edited !== null && <WebhookDialog old={edited === 'new' ? null : edited} onClose={() => setEdited(null)} />}
     </>
   );
 }

@@ -27,11 +27,7 @@ export function AuditTab() {
           label={t('Name of what was changed')}
           onSearch={(text) => setFilter({ text })}
         />
-        <SearchField
-          value={filter.user}
-          label={t('User or address')}
-          onSearch={(user) => setFilter({ user })}
-        />
+        <SearchField value={filter.user} label={t('User or address')} onSearch={(user) => setFilter({ user })} />
         <Segmented
           aria-label={t('Show')}
           value={filter.subject}

@@ -1,14 +1,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Alert, AutoComplete, Checkbox, Form, Radio, Select } from 'antd';
 import { useState } from 'react';
-import {
-  addPermission,
-  addRole,
-  ADMIN_ROLE,
-  listUsers,
-  type Permission,
-  type RoleBinding,
-} from '../../api/access';
+import { addPermission, addRole, ADMIN_ROLE, listUsers, type Permission, type RoleBinding } from '../../api/access';
 import { listConfigs } from '../../api/configs';
 import { listServices } from '../../api/services';
 import { useScope } from '../../app/session';
@@ -57,9 +50,7 @@ async function grant(values: Grant, onFailure: (unfinished: Unfinished) => void)
   const exists = (step: Step) =>
     'username' in step
       ? known?.users.includes(step.username)
-      : known?.permissions.some(
-          (one) => one.resource === step.resource && one.action === step.action,
-        );
+      : known?.permissions.some((one) => one.resource === step.resource && one.action === step.action);
   const steps = stepsOf(values);
   const saved = steps.filter(exists);
   for (const step of steps.filter((one) => !exists(one))) {
@@ -183,9 +174,7 @@ function RoleFields() {
           className="gap-below"
           title={
             <>
-              {holders.length > 0 && (
-                <div>{t('Current members: {names}', { names: plain(holders.join(', ')) })}</div>
-              )}
+              {holders.length > 0 && <div>{t('Current members: {names}', { names: plain(holders.join(', ')) })}</div>}
               {role.permissions.map((one) => (
                 <div key={`${one.resource} ${one.action}`}>
                   {t('Current permission: {permission}', { permission: describe(one, t) })}

@@ -1,11 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Tag } from 'antd';
-import {
-  clearLoginReport,
-  readLoginReport,
-  type MissingRight,
-  type ReportingNode,
-} from '../../api/access';
+import { clearLoginReport, readLoginReport, type MissingRight, type ReportingNode } from '../../api/access';
 import { DataTable } from '../../components/DataTable';
 import { Name } from '../../components/Name';
 import { plain } from '../../components/text';
@@ -63,9 +58,7 @@ export function LoginReportTab() {
           }
           action={<Button onClick={clear}>{t('Clear the report')}</Button>}
           description={data.nodes.map(({ address, mode, since, truncated }) => (
-            <div key={address}>
-              {t(truncated ? FULL : MODES[mode], { node: address, time: clock(since) })}
-            </div>
+            <div key={address}>{t(truncated ? FULL : MODES[mode], { node: address, time: clock(since) })}</div>
           ))}
         />
       )}

@@ -1,14 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Form, Input, Select, Tag, Typography } from 'antd';
 import { useState } from 'react';
-import {
-  createToken,
-  listTokens,
-  revokeToken,
-  type ApiToken,
-  type NewToken,
-  type TokenValues,
-} from '../../api/access';
+import { createToken, listTokens, revokeToken, type ApiToken, type NewToken, type TokenValues } from '../../api/access';
 import { DataTable } from '../../components/DataTable';
 import { FormDialog } from '../../components/FormDialog';
 import { Name } from '../../components/Name';

@@ -1,14 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Button, Form, Input, Tag } from 'antd';
 import { useState } from 'react';
-import {
-  ADMIN_ROLE,
-  changePassword,
-  createUser,
-  isExternal,
-  listUsers,
-  removeUser,
-} from '../../api/access';
+import { ADMIN_ROLE, changePassword, createUser, isExternal, listUsers, removeUser } from '../../api/access';
 import { DataTable } from '../../components/DataTable';
 import { FormDialog } from '../../components/FormDialog';
 import { Name } from '../../components/Name';
@@ -41,8 +34,7 @@ export function UsersTab() {
     setPaging((old) => ({ ...old, pageNo: 1 }));
   };
   const roles = useRoles().data;
-  const rolesOf = ({ username }: User) =>
-    roles?.filter((one) => one.users.includes(username)).map((one) => one.name);
+  const rolesOf = ({ username }: User) => roles?.filter((one) => one.users.includes(username)).map((one) => one.name);
   const remove = ({ username }: User) =>
     confirm({
       title: t('Delete {name}?', { name: plain(username) }),
@@ -101,12 +93,8 @@ export function UsersTab() {
           { key: 'actions', align: 'right', render: (_, one) => actions(one) },
         ]}
       />
-      {grantee && (
-        <GrantDialog start={{ users: [grantee.username] }} onClose={() => setGrantee(null)} />
-      )}
-      {edited !== null && (
-        <UserDialog user={edited === 'new' ? null : edited} onClose={() => setEdited(null)} />
-      )}
+      {grantee && <GrantDialog start={{ users: [grantee.username] }} onClose={() => setGrantee(null)} />}
+      {edited !== null && <UserDialog user={edited === 'new' ? null : edited} onClose={() => setEdited(null)} />}
     </>
   );
 }

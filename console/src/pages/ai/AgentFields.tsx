@@ -30,11 +30,7 @@ export function AgentFields() {
         label={t('More addresses')}
         example={[{ url: 'http://10.0.0.8:9090', protocolBinding: 'GRPC' }]}
       />
-      <JsonField
-        name="other"
-        label={t('Other fields')}
-        example={{ capabilities: { streaming: true } }}
-      />
+      <JsonField name="other" label={t('Other fields')} example={{ capabilities: { streaming: true } }} />
     </>
   );
 }

@@ -67,8 +67,7 @@ export function PromptContent(props: Props) {
       <ul>
         {data.variables.map(({ name, defaultValue, description }, index) => (
           <li key={index}>
-            <code>{plain(defaultValue === undefined ? name : `${name} = ${defaultValue}`)}</code>{' '}
-            {description}
+            <code>{plain(defaultValue === undefined ? name : `${name} = ${defaultValue}`)}</code> {description}
           </li>
         ))}
       </ul>

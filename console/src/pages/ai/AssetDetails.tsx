@@ -23,7 +23,11 @@ export function AssetDetails({ kind, name }: { kind: AssetKind; name: string }) 
   const { namespaceId } = useScope();
   const place = { kind, namespaceId, name };
   const [chosen, choose] = useState<string>();
-  const { data: asset, error, refetch } = useQuery({
+  const {
+    data: asset,
+    error,
+    refetch,
+  } = useQuery({
     queryKey: ['configs', 'ai', place],
     queryFn: () => readAsset(place),
   });

@@ -9,9 +9,7 @@ import { canKeepEndpoints, ownsService } from './serverValues';
 export function EndpointFields({ server, isCopy }: { server: Members; isCopy: boolean }) {
   const { t } = useTranslation();
   const source = text(Form.useWatch('source'));
-  const current = list(server['backendEndpoints']).map(({ address, port }) =>
-    plain(`${text(address)}:${text(port)}`),
-  );
+  const current = list(server['backendEndpoints']).map(({ address, port }) => plain(`${text(address)}:${text(port)}`));
   const values = { addresses: current.join(', ') || t('None') };
   const warning = isCopy
     ? t('The new version gets only what you select here. The old version has: {addresses}', values)

@@ -16,19 +16,12 @@ export function ServerFields({ server, isCopy }: { server: Members; isCopy: bool
       <Form.Item
         name="protocol"
         label={t('Protocol')}
-        extra={
-          protocol === 'stdio' &&
-          t('A stdio server has no endpoints. Enter its command under "Other fields".')
-        }
+        extra={protocol === 'stdio' && t('A stdio server has no endpoints. Enter its command under "Other fields".')}
       >
         <Radio.Group aria-label={t('Protocol')} options={[...protocols]} />
       </Form.Item>
       {isRemote(protocol) && <EndpointFields server={server} isCopy={isCopy} />}
-      <JsonField
-        name="tools"
-        label={t('Tools')}
-        example={[{ name: 'forecast', inputSchema: { type: 'object' } }]}
-      />
+      <JsonField name="tools" label={t('Tools')} example={[{ name: 'forecast', inputSchema: { type: 'object' } }]} />
       <JsonField
         name="other"
         label={t('Other fields')}

@@ -67,14 +67,7 @@ export function VersionActions({ kind, entry, version }: Props) {
       <Button danger onClick={deleteAll}>
         {newestOther === undefined ? t('Delete') : t('Delete all versions')}
       </Button>
-      {base && (
-        <VersionDialog
-          kind={kind}
-          base={base}
-          latest={entry.latest}
-          onClose={() => setBase(undefined)}
-        />
-      )}
+      {base && <VersionDialog kind={kind} base={base} latest={entry.latest} onClose={() => setBase(undefined)} />}
     </Flex>
   );
 }

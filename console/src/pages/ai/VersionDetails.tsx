@@ -44,9 +44,7 @@ export function VersionDetails({ kind, entry }: { kind: Kind; entry: Entry }) {
               <li key={index}>
                 <code>{plain(name)}</code> {description}
                 {parameters.length > 0 && (
-                  <div className="muted">
-                    {t('Parameters: {list}', { list: plain(parameters.join(', ')) })}
-                  </div>
+                  <div className="muted">{t('Parameters: {list}', { list: plain(parameters.join(', ')) })}</div>
                 )}
               </li>
             ))}

@@ -2,19 +2,11 @@ import { members, text, type Members } from '../../api/ai';
 import { parseExact } from '../../api/exactJson';
 
 /** The server adds these fields to a response. They can change without an edit of the version. */
-const DERIVED = [
-  'allVersions',
-  'backendEndpoints',
-  'frontendEndpoints',
-  'latestVersion',
-  'versionDetail',
-];
+const DERIVED = ['allVersions', 'backendEndpoints', 'frontendEndpoints', 'latestVersion', 'versionDetail'];
 
 /** Returns an object without the named fields and without null fields. */
 export const without = (document: Members, names: string[]): Members =>
-  Object.fromEntries(
-    Object.entries(document).filter(([name, value]) => value !== null && !names.includes(name)),
-  );
+  Object.fromEntries(Object.entries(document).filter(([name, value]) => value !== null && !names.includes(name)));
 
 export const storedFields = (document: Members) => without(document, DERIVED);
 

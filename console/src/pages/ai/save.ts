@@ -45,7 +45,5 @@ async function refuseOverwrite({ key, document, isCopy }: Base, version: string,
   }
   const current = await readVersion(key, text(document['version']));
   if (toJson(storedFields(current)) === toJson(storedFields(document))) return;
-  throw new Error(
-    t('Somebody else has changed this version. Copy your edits, and open the dialog again.'),
-  );
+  throw new Error(t('Somebody else has changed this version. Copy your edits, and open the dialog again.'));
 }

@@ -55,8 +55,7 @@ function endpointOf(values: ServerValues) {
     return { type: 'DIRECT', data };
   }
   const own = { groupName: OWN_GROUP, serviceName: `${values.name}::${values.version}` };
-  const service =
-    source === 'service' ? { groupName: groupName.trim(), serviceName: serviceName.trim() } : own;
+  const service = source === 'service' ? { groupName: groupName.trim(), serviceName: serviceName.trim() } : own;
   return { type: 'REF', data: { ...service, transportProtocol } };
 }
 
@@ -81,13 +80,9 @@ export function serverForm(server: Members, values: ServerValues): ServerForm {
       ...(Boolean(isRemote(protocol) || server[REMOTE]) && { [REMOTE]: remote }),
     }),
     toolSpecification:
-      server['toolSpec'] || tools.length > 0
-        ? JSON.stringify({ ...members(server['toolSpec']), tools })
-        : undefined,
+      server['toolSpec'] || tools.length > 0 ? JSON.stringify({ ...members(server['toolSpec']), tools }) : undefined,
     resourceSpecification: JSON.stringify(server['resourceSpec']),
     endpointSpecification:
-      isRemote(protocol) && values.source !== 'keep'
-        ? JSON.stringify(endpointOf(values))
-        : undefined,
+      isRemote(protocol) && values.source !== 'keep' ? JSON.stringify(endpointOf(values)) : undefined,
   };
 }

@@ -23,10 +23,7 @@ export function PairDifferences({ source, target, pair: { groupName, dataId } }:
   const { namespaces } = useScope();
   const { data, error, refetch } = useQuery({
     queryKey: ['configs', 'pair', source, target, groupName, dataId],
-    queryFn: () =>
-      Promise.all(
-        [target, source].map((namespaceId) => readConfig({ namespaceId, groupName, dataId })),
-      ),
+    queryFn: () => Promise.all([target, source].map((namespaceId) => readConfig({ namespaceId, groupName, dataId }))),
   });
   if (!data) return error ? <Failure error={error} retry={() => void refetch()} /> : <Spin />;
   const [before, after] = data;

@@ -84,9 +84,7 @@ export function TransferPairsDialog({ source, target, pairs, onClose }: Props) {
         }))}
       />
       {inspection.isPending && <Spin />}
-      {inspection.error && (
-        <Failure error={inspection.error} retry={() => void inspection.refetch()} />
-      )}
+      {inspection.error && <Failure error={inspection.error} retry={() => void inspection.refetch()} />}
       {[...(promotions ?? [])].map(([place, promotion], index) => (
         <LinePicker
           key={place}
@@ -112,13 +110,10 @@ export function TransferPairsDialog({ source, target, pairs, onClose }: Props) {
         <Alert
           type="warning"
           showIcon
-          title={t(
-            '{count} {count:is|are} deleted, because {name} does not have {count:it|them}.',
-            {
-              count: removed,
-              name,
-            },
-          )}
+          title={t('{count} {count:is|are} deleted, because {name} does not have {count:it|them}.', {
+            count: removed,
+            name,
+          })}
         />
       )}
       <RequestChoice proposal={proposal} now="Publish now" alwaysNoted />

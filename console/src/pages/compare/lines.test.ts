@@ -21,7 +21,5 @@ test('all changes give the source, and no changes give the target', () => {
 test('addresses, credentials and names of environments look specific', () => {
   const specific = ['db=jdbc:h2:mem', '- 10.0.0.1', '"password": "x",', 'q: a_dev', 'z=eu-west'];
   const general = ['limit: 5', 'server:', 'kind: device', 'test-on-borrow: true', '# http://a.b'];
-  expect([...specific, ...general].filter((one) => looksSpecific(one, ['eu-west']))).toEqual(
-    specific,
-  );
+  expect([...specific, ...general].filter((one) => looksSpecific(one, ['eu-west']))).toEqual(specific);
 });

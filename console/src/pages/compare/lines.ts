@@ -33,9 +33,7 @@ export function pairLines(target: string | undefined, source: string): LinePair[
 
 /** Applies all changes except the skipped changes. The result has the line endings of `like`. */
 export const joinLines = (lines: LinePair[], skipped: ReadonlySet<number>, like: string): string =>
-  lines
-    .flatMap(({ before, after }, index) => (skipped.has(index) ? before : after) ?? [])
-    .join(lineEndOf(like));
+  lines.flatMap(({ before, after }, index) => (skipped.has(index) ? before : after) ?? []).join(lineEndOf(like));
 
 const ADDRESS = /\w:\/\/|\bjdbc:|\blocalhost\b|\b\d{1,3}(\.\d{1,3}){3}\b|\.[a-z]+:\d{2,5}\b/i;
 const SPECIFIC_KEY =
@@ -52,7 +50,6 @@ export function looksSpecific(line: string, namespaces: string[]): boolean {
   const names = [...ENVIRONMENTS.split(' '), ...namespaces.filter((one) => one !== 'public')];
   return (
     ADDRESS.test(line) ||
-    (value.trim() !== '' &&
-      (SPECIFIC_KEY.test(key) || names.some((one) => one !== '' && value.includes(wordsOf(one)))))
+    (value.trim() !== '' && (SPECIFIC_KEY.test(key) || names.some((one) => one !== '' && value.includes(wordsOf(one)))))
   );
 }

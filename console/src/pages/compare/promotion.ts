@@ -24,8 +24,7 @@ export interface Promotion {
 const withBlockKeys = (lines: (string | undefined)[]) =>
   placesOf(lines).map(({ blockStart }, index) => blockStart + (lines[index] ?? ''));
 
-export const bringsContent = ({ source, target }: Pair): boolean =>
-  source !== undefined && source.md5 !== target?.md5;
+export const bringsContent = ({ source, target }: Pair): boolean => source !== undefined && source.md5 !== target?.md5;
 
 /**
  * Loads the differences of some configurations, by their place. Secrets are left out, because a
@@ -55,11 +54,7 @@ export const resultOf = ({ source, target, lines }: Promotion, skipped: Readonly
   skipped.size === 0 ? source.content : joinLines(lines, skipped, (target ?? source).content);
 
 /** Returns the edit that promotes only some lines. An existing target keeps its other fields. */
-export function partialEdit(
-  promotion: Promotion,
-  skipped: ReadonlySet<number>,
-  baseMd5: string,
-): Edit {
+export function partialEdit(promotion: Promotion, skipped: ReadonlySet<number>, baseMd5: string): Edit {
   const { source, target } = promotion;
   return {
     groupName: source.groupName,

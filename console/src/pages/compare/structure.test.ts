@@ -12,9 +12,7 @@ test.each([
   ['db:\n  url: a\n  pool: 1', 'db:\n  url: b\n  pool: 2', /url/, undefined],
 ])('%j to %j without %s misplaces %s', (target, source, leftOut, key) => {
   const lines = pairLines(target, source);
-  const skipped = lines.flatMap(({ before = '', after = '' }, index) =>
-    leftOut.test(before + after) ? [index] : [],
-  );
+  const skipped = lines.flatMap(({ before = '', after = '' }, index) => (leftOut.test(before + after) ? [index] : []));
   expect(findMisplaced(lines, new Set(skipped))).toBe(key);
   expect(findMisplaced(lines, new Set())).toBeUndefined();
 });

@@ -31,8 +31,7 @@ export function AffectedApps({ listeners, omitted }: Props) {
           </Tag>
         ))}
       </span>{' '}
-      {omitted > 0 &&
-        t('{count} more {count:listener is|listeners are} not included.', { count: omitted })}
+      {omitted > 0 && t('{count} more {count:listener is|listeners are} not included.', { count: omitted })}
     </p>
   );
 }
@@ -47,8 +46,7 @@ interface ChangeProps {
 export function AppsAffectedByChange({ place, endsGrays = false }: ChangeProps) {
   const { data } = useQuery({
     queryKey: ['configs', 'listeners', place, 'with-grays'],
-    queryFn: () =>
-      Promise.all([listListeningClients(place, 1, LISTENERS_MAX), listGrayReleases(place)]),
+    queryFn: () => Promise.all([listListeningClients(place, 1, LISTENERS_MAX), listGrayReleases(place)]),
     gcTime: 0,
   });
   if (!data) return null;

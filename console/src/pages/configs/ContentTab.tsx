@@ -52,15 +52,10 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
   const [{ line, gray }, setState] = useUrlState(INITIAL);
   const isGray = gray && !isReviewed && current !== null;
   const isNew = place.dataId === '';
-  const { shown, names, edits, base, stored, isChanged, isOld, change, discard } = useEdits(
-    place,
-    current,
-  );
+  const { shown, names, edits, base, stored, isChanged, isOld, change, discard } = useEdits(place, current);
   const [isPublishing, setPublishing] = useState(false);
   const [isMerging, setMerging] = useState(false);
-  const key = isNew
-    ? { ...place, dataId: names.dataId.trim(), groupName: names.groupName.trim() }
-    : place;
+  const key = isNew ? { ...place, dataId: names.dataId.trim(), groupName: names.groupName.trim() } : place;
 
   const publishToAll = () =>
     current
@@ -70,9 +65,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
       : publish(key, shown, { replaces: null });
 
   const release = (audience: Exclude<Audience, 'all'>) =>
-    'tag' in audience
-      ? releaseToTag(key, audience.tag, shown.content)
-      : releaseGray(key, audience, shown.content);
+    'tag' in audience ? releaseToTag(key, audience.tag, shown.content) : releaseGray(key, audience, shown.content);
 
   const join = async () => {
     await queries.invalidateQueries({ queryKey: ['configs', 'one'] });
@@ -91,9 +84,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
       } catch (error) {
         if (!(error instanceof ApiError && error.coded?.code === 'conflict')) throw error;
         if (!isNew) await join();
-        throw isNew
-          ? new Error(t(TAKEN))
-          : error;
+        throw isNew ? new Error(t(TAKEN)) : error;
       }
     });
 
@@ -137,9 +128,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
     queryFn: () => readConfig(key),
     enabled: isNew && isNamed && !isPublishing,
   });
-  const idProblem = isNew && taken.data
-    ? t(TAKEN)
-    : isNew ? nameProblem('config', key.dataId, t) : undefined;
+  const idProblem = isNew && taken.data ? t(TAKEN) : isNew ? nameProblem('config', key.dataId, t) : undefined;
   const canPublish = isNamed && isChanged && !idProblem && !groupProblem;
   const askPublish = () => {
     if (isOld) setMerging(true);
@@ -156,7 +145,9 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
           className="gap-below"
           title={
             isReviewed
-              ? t('In this protected namespace, request the change first. After the approval, start the gray release from the change request.')
+              ? t(
+                  'In this protected namespace, request the change first. After the approval, start the gray release from the change request.',
+                )
               : t('Edit the content for the gray release. You choose its clients in the next step.')
           }
         />
@@ -200,10 +191,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
                 value={names.dataId}
                 placeholder="application.yaml"
                 onChange={({ target }) =>
-                  change(
-                    { type: formatOf(target.value) },
-                    { names: { ...names, dataId: target.value } },
-                  )
+                  change({ type: formatOf(target.value) }, { names: { ...names, dataId: target.value } })
                 }
               />
             </Form.Item>
@@ -211,9 +199,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
               <Input
                 id="group"
                 value={names.groupName}
-                onChange={({ target }) =>
-                  change({}, { names: { ...names, groupName: target.value } })
-                }
+                onChange={({ target }) => change({}, { names: { ...names, groupName: target.value } })}
               />
             </Form.Item>
           </>
@@ -227,11 +213,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
           />
         </Form.Item>
         <Form.Item label={t('Application')} htmlFor="application">
-          <Input
-            id="application"
-            value={shown.appName}
-            onChange={({ target }) => change({ appName: target.value })}
-          />
+          <Input id="application" value={shown.appName} onChange={({ target }) => change({ appName: target.value })} />
         </Form.Item>
         <Form.Item label={t('Tags')} htmlFor="tags">
           <Select
@@ -246,11 +228,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
           />
         </Form.Item>
         <Form.Item label={t('Description')} htmlFor="description" className="long">
-          <Input
-            id="description"
-            value={shown.desc}
-            onChange={({ target }) => change({ desc: target.value })}
-          />
+          <Input id="description" value={shown.desc} onChange={({ target }) => change({ desc: target.value })} />
         </Form.Item>
       </Form>
       <Masked dataId={place.dataId}>
@@ -294,12 +272,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
           onCancel={() => setMerging(false)}
         >
           <Masked dataId={place.dataId}>
-            <ConflictView
-              base={base.content}
-              theirs={stored.content}
-              ours={shown.content}
-              onMerged={merge}
-            />
+            <ConflictView base={base.content} theirs={stored.content} ours={shown.content} onMerged={merge} />
           </Masked>
         </Dialog>
       )}

@@ -32,8 +32,7 @@ export function DeleteDialog({ configs, onClose }: Props) {
   const [failure, setFailure] = useState('');
   const isCancelled = useRef(false);
 
-  const propose = () =>
-    proposal.send(configs.map(({ groupName, dataId }) => ({ groupName, dataId, remove: true })));
+  const propose = () => proposal.send(configs.map(({ groupName, dataId }) => ({ groupName, dataId, remove: true })));
   const remove = async () => {
     setFailure('');
     let removed = done ?? 0;

@@ -42,11 +42,7 @@ export function GrayDialog({ places, rule, note, release, onClose }: Props) {
   return (
     <Dialog
       width={820}
-      title={
-        <InNamespace>
-          {rule === '' ? t('Start a gray release') : t('Widen the gray release')}
-        </InNamespace>
-      }
+      title={<InNamespace>{rule === '' ? t('Start a gray release') : t('Widen the gray release')}</InNamespace>}
       okText={t('Publish to these clients')}
       okButtonProps={{ disabled: !clients, loading: isBusy }}
       onOk={send}

@@ -17,12 +17,7 @@ interface Props {
 }
 
 /** Compares a gray release with the content of all others. */
-export function GrayDifferences({
-  dataId,
-  current,
-  release,
-  undoes = isOvertaken(current, release),
-}: Props) {
+export function GrayDifferences({ dataId, current, release, undoes = isOvertaken(current, release) }: Props) {
   const { t } = useTranslation();
   return (
     <>

@@ -32,8 +32,7 @@ export function GrayOnlyList() {
         <ul className="affected">
           {data.pageItems.map((one) => (
             <li key={configPath(one)}>
-              <b>{plain(one.dataId)}</b>{' '}
-              {plain(`· ${one.groupName} · ${one.grayNames.join(', ')} · `)}
+              <b>{plain(one.dataId)}</b> {plain(`· ${one.groupName} · ${one.grayNames.join(', ')} · `)}
               <Link to={`${configPath(one)}&tab=gray`}>{t('Review and end it')}</Link>
             </li>
           ))}

@@ -60,16 +60,9 @@ export function GrayPicker({ places, value, onChange }: Props) {
           onChange={({ target }) => onChange({ ...value, addresses: target.value })}
         />
         <div className="picks" role="group" aria-label={t('Listeners')}>
-          {isWrong && (
-            <span className="problem">{t('Type IP addresses, with commas between.')}</span>
-          )}
+          {isWrong && <span className="problem">{t('Type IP addresses, with commas between.')}</span>}
           {data?.apps.map(([ip, app]) => (
-            <Checkbox
-              key={ip}
-              disabled={isWrong}
-              checked={chosen.includes(ip)}
-              onChange={() => toggle(ip)}
-            >
+            <Checkbox key={ip} disabled={isWrong} checked={chosen.includes(ip)} onChange={() => toggle(ip)}>
               <code>{plain(ip)}</code> <span className="muted">{plain(app)}</span>{' '}
               {isReached(ip) && <Tag color="gold">{t('Gray')}</Tag>}
             </Checkbox>
@@ -84,9 +77,7 @@ export function GrayPicker({ places, value, onChange }: Props) {
       <Form.Item
         label={t('Percentage of all addresses')}
         htmlFor={`${id}-percent`}
-        extra={t(
-          'A larger percentage keeps the clients of a smaller one. With few listeners, the share is rough.',
-        )}
+        extra={t('A larger percentage keeps the clients of a smaller one. With few listeners, the share is rough.')}
       >
         <Space wrap size={4}>
           <InputNumber

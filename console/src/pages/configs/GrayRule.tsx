@@ -23,9 +23,7 @@ export function GrayRule({ release }: { release: Pick<GrayRelease, 'kind' | 'rul
           {percent !== undefined && ' + '}
         </>
       )}
-      {percent !== undefined && (
-        <Tag color="gold">{t('{percent}% of all addresses', { percent })}</Tag>
-      )}
+      {percent !== undefined && <Tag color="gold">{t('{percent}% of all addresses', { percent })}</Tag>}
     </span>
   );
 }

@@ -36,9 +36,7 @@ export function GrayTab({ place, current, grays }: Props & { grays: GrayRelease[
             ? t(
                 'All clients receive the same content. In this protected namespace, a gray release starts at an approved change request.',
               )
-            : t(
-                'All clients receive the same content. A gray release gives another content to a few of them.',
-              )
+            : t('All clients receive the same content. A gray release gives another content to a few of them.')
         }
       >
         {canWrite && current && !isReviewed && (
@@ -47,24 +45,17 @@ export function GrayTab({ place, current, grays }: Props & { grays: GrayRelease[
       </Empty>
     );
   }
-  return grays.map((release) => (
-    <Release key={release.name} place={place} current={current} release={release} />
-  ));
+  return grays.map((release) => <Release key={release.name} place={place} current={current} release={release} />);
 }
 
 /** Returns the waiting request that proposes the content of a gray release; null for none. */
 async function findRequest({ namespaceId, groupName, dataId }: ConfigKey, release: GrayRelease) {
   if (release.kind === 'tag') return null;
   const pending = await listRequests({ namespaceId, pending: true });
-  const released = await Promise.all(
-    pending.filter((one) => one.gray !== undefined).map((one) => readRequest(one.id)),
-  );
+  const released = await Promise.all(pending.filter((one) => one.gray !== undefined).map((one) => readRequest(one.id)));
   return (
     released.find(({ changes }) =>
-      changes.some(
-        (one) =>
-          one.groupName === groupName && one.dataId === dataId && one.after?.md5 === release.md5,
-      ),
+      changes.some((one) => one.groupName === groupName && one.dataId === dataId && one.after?.md5 === release.md5),
     ) ?? null
   );
 }
@@ -111,9 +102,7 @@ function Release({ place, current, release }: Props & { release: GrayRelease }) 
         </span>
         <span className="actions">
           {request && (
-            <Link to={requestPath(request)}>
-              {t('Its next steps are at request #{id}', { id: request.id })}
-            </Link>
+            <Link to={requestPath(request)}>{t('Its next steps are at request #{id}', { id: request.id })}</Link>
           )}
           {canWrite && (isReviewed ? isAdmin && username !== '' : hasSteps) && (
             <Button onClick={end}>{t('End it')}</Button>
@@ -129,9 +118,7 @@ function Release({ place, current, release }: Props & { release: GrayRelease }) 
         </span>
       </header>
       {hasSteps && isReviewed && !isAdmin && (
-        <div className="card-body muted">
-          {t('In a protected namespace, only an administrator can end it here.')}
-        </div>
+        <div className="card-body muted">{t('In a protected namespace, only an administrator can end it here.')}</div>
       )}
       <GrayDifferences dataId={place.dataId} current={current} release={release} />
       {dialog === 'widen' && (
@@ -142,9 +129,7 @@ function Release({ place, current, release }: Props & { release: GrayRelease }) 
           onClose={close}
         />
       )}
-      {dialog === 'promote' && (
-        <PromoteDialog place={place} current={current} release={release} onClose={close} />
-      )}
+      {dialog === 'promote' && <PromoteDialog place={place} current={current} release={release} onClose={close} />}
     </section>
   );
 }

@@ -42,11 +42,8 @@ export function HistoryTab({ place, current, grays }: Props) {
   const hasRequests = [...(stories.data?.values() ?? [])].some((one) => one.requests.length > 0);
   // A row has the current content until another one is published, and then gets its number.
   const isShown = (one: Version) =>
-    one.at === shown?.at &&
-    one.operation === shown.operation &&
-    one.gray?.name === shown.gray?.name;
-  const version =
-    shown?.row === undefined ? (history.data?.pageItems.filter(isShown).at(-1) ?? shown) : shown;
+    one.at === shown?.at && one.operation === shown.operation && one.gray?.name === shown.gray?.name;
+  const version = shown?.row === undefined ? (history.data?.pageItems.filter(isShown).at(-1) ?? shown) : shown;
   return (
     <>
       <DataTable<Version>
@@ -103,19 +100,11 @@ export function HistoryTab({ place, current, grays }: Props) {
         ]}
       />
       {hasRequests && (
-        <p className="muted">
-          {t('Change requests are matched to versions by publisher, time and content.')}
-        </p>
+        <p className="muted">{t('Change requests are matched to versions by publisher, time and content.')}</p>
       )}
       {stories.error && <Failure error={stories.error} retry={() => void stories.refetch()} />}
       {version && (
-        <VersionDialog
-          place={place}
-          current={current}
-          grays={grays}
-          version={version}
-          onClose={() => setShown(null)}
-        />
+        <VersionDialog place={place} current={current} grays={grays} version={version} onClose={() => setShown(null)} />
       )}
     </>
   );

@@ -40,8 +40,7 @@ export function ImportDialog({ onClose }: { onClose: () => void }) {
         file && data && data.refusal === undefined
           ? {
               write: (run) => importConfigs(file, namespaceId, policy, run),
-              propose: () =>
-                importAsRequest(file, { namespaceId, policy, note, force: attempt.force }),
+              propose: () => importAsRequest(file, { namespaceId, policy, note, force: attempt.force }),
             }
           : undefined
       }

@@ -27,16 +27,12 @@ export function ImportPlan({ preview }: { preview: ImportPreview }) {
   const sorted = actions.flatMap((action) => items.filter((one) => one.action === action));
   return (
     <section className="import-plan" aria-label={t('What will happen')}>
-      {refusal !== undefined && (
-        <Alert type="error" showIcon title={plain(t.field(preview, 'refusal'))} />
-      )}
+      {refusal !== undefined && <Alert type="error" showIcon title={plain(t.field(preview, 'refusal'))} />}
       {items.length > 0 && (
         <>
           <div>
             <b>{t('What will happen')}</b>{' '}
-            <span className="muted">
-              {actions.map((one) => `${t(ACTIONS[one].text)} ${counts[one]}`).join(' · ')}
-            </span>
+            <span className="muted">{actions.map((one) => `${t(ACTIONS[one].text)} ${counts[one]}`).join(' · ')}</span>
           </div>
           <ul className="effects" tabIndex={0} aria-label={t('Configurations')}>
             {sorted.slice(0, SHOWN).map(({ action, dataId, groupName, ...item }, index) => (

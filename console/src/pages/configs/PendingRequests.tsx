@@ -22,8 +22,7 @@ export function PendingRequests({ place, isReplacing = false }: Props) {
   const { namespaceId } = place;
   const { data = [] } = useQuery({
     queryKey: ['requests', 'pending-for', place],
-    queryFn: async ({ client }) =>
-      requestsOf(client, place, await listRequests({ namespaceId, pending: true })),
+    queryFn: async ({ client }) => requestsOf(client, place, await listRequests({ namespaceId, pending: true })),
   });
   const count = data.length;
   if (count === 0) return null;

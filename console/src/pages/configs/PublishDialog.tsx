@@ -46,16 +46,7 @@ function audienceOf(kind: Kind, clients: TypedClients, tag: string): Audience | 
 }
 
 /** Shows what will change, for whom, and what is wrong with it. */
-export function PublishDialog({
-  place,
-  before,
-  after,
-  grays,
-  isGray,
-  onPublish,
-  onPropose,
-  onClose,
-}: Props) {
+export function PublishDialog({ place, before, after, grays, isGray, onPublish, onPropose, onClose }: Props) {
   const { t } = useTranslation();
   const proposal = useProposal(place.namespaceId, [place]);
   const [chosenKind, setKind] = useState<Kind>(isGray ? 'address' : 'all');
@@ -65,10 +56,7 @@ export function PublishDialog({
   const [tag, setTag] = useState('');
   const [isBusy, setBusy] = useState(false);
   const { content, type } = after;
-  const first = useMemo(
-    () => findProblems(type, content).find((one) => one.severity === 'error'),
-    [type, content],
-  );
+  const first = useMemo(() => findProblems(type, content).find((one) => one.severity === 'error'), [type, content]);
   const linesBefore = content.slice(0, first?.from ?? 0).split('\n');
   const listeners = useQuery({
     queryKey: ['configs', 'listeners', place, 'affected'],
@@ -79,9 +67,7 @@ export function PublishDialog({
   const count = listeners ? listeners.totalCount - listeners.grayCount : '…';
   const audience = audienceOf(kind, clients, tag.trim());
   // A configuration has one release by addresses, and one for each tag.
-  const replaced = grays.find(
-    (one) => one.kind === kind && (kind === 'address' || one.rule === tag.trim()),
-  );
+  const replaced = grays.find((one) => one.kind === kind && (kind === 'address' || one.rule === tag.trim()));
   const selected = clientsOf(clients);
   const affected = (listeners?.pageItems ?? []).filter((one) =>
     kind === 'all'
@@ -147,10 +133,7 @@ export function PublishDialog({
                 label:
                   grays.length === 0
                     ? t('To all clients ({count} {count:listens|listen} now)', { count })
-                    : t(
-                        'To all clients outside of gray releases ({count} {count:listens|listen} now)',
-                        { count },
-                      ),
+                    : t('To all clients outside of gray releases ({count} {count:listens|listen} now)', { count }),
               },
               { value: 'address', label: t('Gray release (Beta): some addresses, or a percentage') },
               { value: 'tag', label: t('Gray release: clients with a tag') },
@@ -169,10 +152,7 @@ export function PublishDialog({
       )}
       {kind === 'address' && <GrayPicker places={[place]} value={clients} onChange={setClients} />}
       {listeners && kind !== 'tag' && (
-        <AffectedApps
-          listeners={affected}
-          omitted={listeners.totalCount - listeners.pageItems.length}
-        />
+        <AffectedApps listeners={affected} omitted={listeners.totalCount - listeners.pageItems.length} />
       )}
       {listeners && <SilentNodes nodes={listeners.silentNodes} />}
       {kind === 'all' && grays.length > 0 && (
@@ -180,12 +160,9 @@ export function PublishDialog({
           type="warning"
           showIcon
           className="gap-above"
-          title={t(
-            'Clients of gray releases do not receive this ({count} {count:listens|listen} now).',
-            {
-              count: listeners?.grayCount ?? '…',
-            },
-          )}
+          title={t('Clients of gray releases do not receive this ({count} {count:listens|listen} now).', {
+            count: listeners?.grayCount ?? '…',
+          })}
           description={grays.map((one) => (
             <GrayRule key={one.name} release={one} />
           ))}

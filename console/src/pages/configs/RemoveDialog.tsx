@@ -42,10 +42,7 @@ export function RemoveDialog({ place, md5, hasGrays, onClose }: Props) {
       return;
     }
     setBusy(true);
-    await run(
-      () => removeConfig(place).then(() => navigate(listPath('/configs', namespaceId))),
-      'Deleted',
-    );
+    await run(() => removeConfig(place).then(() => navigate(listPath('/configs', namespaceId))), 'Deleted');
     setBusy(false);
   };
 
@@ -59,10 +56,9 @@ export function RemoveDialog({ place, md5, hasGrays, onClose }: Props) {
     >
       <p>
         {proposal.isDirect
-          ? t(
-              '{count} {count:client listens|clients listen} to it, and will be told at once. The history stays.',
-              { count },
-            )
+          ? t('{count} {count:client listens|clients listen} to it, and will be told at once. The history stays.', {
+              count,
+            })
           : t('Nothing is deleted until the request is published. The history stays.')}{' '}
         {hasGrays &&
           t(

@@ -37,8 +37,7 @@ interface Props {
  * To cancel it stops the writing; what was written stays. It can make a change request instead.
  */
 export function TransferDialog(props: Props) {
-  const { title, button, now, policy, onPolicy, proposal, transfer, plan, onClose, children } =
-    props;
+  const { title, button, now, policy, onPolicy, proposal, transfer, plan, onClose, children } = props;
   const { t } = useTranslation();
   const queries = useQueryClient();
   const [running, setRunning] = useState<AbortController | null>(null);

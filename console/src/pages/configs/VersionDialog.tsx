@@ -52,8 +52,7 @@ export function VersionDialog({ place, current, grays, version, onClose }: Props
   const restored = said ? { ...(now ?? UNSAID), ...said } : undefined;
   const isSame = now && restored && Object.keys(differing(now, restored)).length === 0;
   // A request has no way to name the history row that has the key of an encrypted content.
-  const losesKey =
-    !proposal.isDirect && former.data?.hasDataKey === true && restored?.content !== now?.content;
+  const losesKey = !proposal.isDirect && former.data?.hasDataKey === true && restored?.content !== now?.content;
   const time = version.at === 0 ? t('Before the history begins') : clock(version.at);
   const name = [time, authorOf(version, t)].filter((part) => part !== '').join(' · ');
 
@@ -77,9 +76,7 @@ export function VersionDialog({ place, current, grays, version, onClose }: Props
       width={1000}
       title={
         <InNamespace>
-          {version.operation === 'DELETE'
-            ? t('Deleted version: {name}', { name })
-            : t('Version: {name}', { name })}
+          {version.operation === 'DELETE' ? t('Deleted version: {name}', { name }) : t('Version: {name}', { name })}
         </InNamespace>
       }
       onCancel={onClose}

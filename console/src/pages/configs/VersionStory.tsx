@@ -40,12 +40,8 @@ function MatchedRequest({ match, isUnique }: { match: ConfigRequest; isUnique: b
         </Link>
         {isUnique && (
           <>
-            {approver !== undefined && (
-              <Tag>{t('Approved by {user}', { user: plain(t.user(approver)) })}</Tag>
-            )}
-            {reverts !== undefined && (
-              <Tag color="purple">{t('Rollback of #{id}', { id: reverts })}</Tag>
-            )}
+            {approver !== undefined && <Tag>{t('Approved by {user}', { user: plain(t.user(approver)) })}</Tag>}
+            {reverts !== undefined && <Tag color="purple">{t('Rollback of #{id}', { id: reverts })}</Tag>}
             {status === 'ROLLED_BACK' && <Tag color="purple">{t('Rolled back')}</Tag>}
           </>
         )}

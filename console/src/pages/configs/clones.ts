@@ -16,11 +16,7 @@ const TYPING_MILLIS = 250;
 const keyOf = ({ namespaceId, groupName, dataId }: ConfigKey) => ({ namespaceId, groupName, dataId });
 
 /** Reads both sides. A source that has been deleted meanwhile is left out. */
-export async function readClones(
-  sources: ConfigKey[],
-  targets: ConfigKey[],
-  signal: AbortSignal,
-): Promise<Clone[]> {
+export async function readClones(sources: ConfigKey[], targets: ConfigKey[], signal: AbortSignal): Promise<Clone[]> {
   // Waits a moment, because the next keystroke changes the targets again.
   await new Promise((resolve) => setTimeout(resolve, TYPING_MILLIS));
   signal.throwIfAborted();
@@ -52,9 +48,7 @@ export function previewOf(clones: Clone[], policy: ImportPolicy): ImportPreview 
 export function editsOf(clones: Clone[], policy: ImportPolicy, t: Translate): Edit[] {
   const name = clones.find((one) => one.there)?.target.dataId;
   if (name !== undefined && policy === 'ABORT') {
-    throw new Error(
-      t('{name} exists there already. Choose to keep or replace those that exist.', { name }),
-    );
+    throw new Error(t('{name} exists there already. Choose to keep or replace those that exist.', { name }));
   }
   const written = clones.filter((one) => !one.there || policy !== 'SKIP');
   if (written.length === 0) throw new Error(t('All of them exist there already.'));

@@ -9,10 +9,5 @@ export const fieldsOf = (config: ConfigDetail): ConfigFields => ({
 });
 
 /** Returns the fields that differ from those before. */
-export const differing = (
-  before: ConfigFields,
-  after: Partial<ConfigFields>,
-): Partial<ConfigFields> =>
-  Object.fromEntries(
-    Object.entries(after).filter(([name, value]) => value !== before[name as keyof ConfigFields]),
-  );
+export const differing = (before: ConfigFields, after: Partial<ConfigFields>): Partial<ConfigFields> =>
+  Object.fromEntries(Object.entries(after).filter(([name, value]) => value !== before[name as keyof ConfigFields]));

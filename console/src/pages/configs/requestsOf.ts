@@ -18,9 +18,7 @@ export async function requestsOf(
   { groupName, dataId }: ConfigKey,
   among: RequestSummary[],
 ): Promise<ConfigRequest[]> {
-  const candidates = among.filter(
-    (one) => one.dataIds.includes(dataId) || one.changeCount > one.dataIds.length,
-  );
+  const candidates = among.filter((one) => one.dataIds.includes(dataId) || one.changeCount > one.dataIds.length);
   const found = candidates.map(async (request) => {
     const { changes, events } = await queries.query({
       queryKey: ['request-revision', request.id, request.revision, request.status],

@@ -25,15 +25,9 @@ export function approverOf({ events }: ConfigRequest): string | undefined {
 
 /** Returns whether a version may have left this content behind. A deletion has no md5. */
 const leaves = (version: Version, md5: string | undefined): boolean =>
-  version.operation === 'DELETE'
-    ? md5 === undefined
-    : md5 !== undefined && (version.md5 ?? md5) === md5;
+  version.operation === 'DELETE' ? md5 === undefined : md5 !== undefined && (version.md5 ?? md5) === md5;
 
-function matches(
-  { change, events }: ConfigRequest,
-  version: Version,
-  previous: Version | undefined,
-): boolean {
+function matches({ change, events }: ConfigRequest, version: Version, previous: Version | undefined): boolean {
   const published = events.find((one) => one.kind === 'PUBLISHED');
   return (
     published?.user === version.user &&
@@ -64,11 +58,8 @@ export function storiesOf(versions: Version[], published: ConfigRequest[]) {
         md5 !== undefined &&
         requests.every(({ change }) => change.before?.md5 !== change.after?.md5) &&
         requests.flatMap(versionsOf).length === 1;
-      const hasNewContent =
-        md5 !== undefined && operation !== 'DELETE' && previous && !leaves(previous, md5);
-      const restored = hasNewContent
-        ? main.find((one, other) => other > index && leaves(one, md5))
-        : undefined;
+      const hasNewContent = md5 !== undefined && operation !== 'DELETE' && previous && !leaves(previous, md5);
+      const restored = hasNewContent ? main.find((one, other) => other > index && leaves(one, md5)) : undefined;
       return [keyOf(version), { requests, isUnique, restored }];
     }),
   );

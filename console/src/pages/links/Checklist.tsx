@@ -15,8 +15,7 @@ export function Checklist({ link }: { link: LinkOptions & LinkStatus }) {
   const check = useMutation({ mutationFn: () => checkMove(link.name), networkMode: 'always' });
   const found = check.data?.state === 'unknown' ? undefined : check.data;
   const { count } = link.servicesThere;
-  const isFinished =
-    found?.moveFinished === true && link.state === 'in-sync' && count <= found.servicesThere.count;
+  const isFinished = found?.moveFinished === true && link.state === 'in-sync' && count <= found.servicesThere.count;
   const isLimited = link.namespaces.length > 0 || link.services.length > 0;
   return (
     <>
@@ -28,15 +27,15 @@ export function Checklist({ link }: { link: LinkOptions & LinkStatus }) {
       </div>
       <div aria-live="polite">
         {check.isIdle && (
-          <div className="note">
-            {t('The check puts load on the other side, so it runs only when you ask for it.')}
-          </div>
+          <div className="note">{t('The check puts load on the other side, so it runs only when you ask for it.')}</div>
         )}
         {check.isError && <div className="problem">{explain(check.error, t)}</div>}
         {check.isSuccess && !found?.checklist.length && (
           <div className="problem">{t('The link cannot ask the other side now. Try again in a moment.')}</div>
         )}
-        {found?.checklist.map((step) => <Step key={step.topic} step={step} />)}
+        {found?.checklist.map((step) => (
+          <Step key={step.topic} step={step} />
+        ))}
       </div>
       {check.isSuccess && (
         <div className="note">
@@ -49,9 +48,7 @@ export function Checklist({ link }: { link: LinkOptions & LinkStatus }) {
           type="success"
           showIcon
           title={
-            isLimited
-              ? t('The move is finished for the selected namespaces and services')
-              : t('The move is finished')
+            isLimited ? t('The move is finished for the selected namespaces and services') : t('The move is finished')
           }
           description={t('If you are moving away from the other side, you can remove the link now.')}
         />

@@ -33,12 +33,7 @@ export function LinkCard({ link, onEdit, onRemove }: Props) {
       </header>
       <div className="card-body breaking">
         {link.failure !== '' && (
-          <Alert
-            className="gap-below"
-            type="error"
-            showIcon
-            title={plain(t.field(link, 'failure'))}
-          />
+          <Alert className="gap-below" type="error" showIcon title={plain(t.field(link, 'failure'))} />
         )}
         {link.state !== 'unknown' && <Unconfirmed stale={link.stale} />}
         <Facts link={link} />

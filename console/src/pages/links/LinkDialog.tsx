@@ -1,13 +1,6 @@
 import { Alert, Button, Form } from 'antd';
 import { useId, useState } from 'react';
-import {
-  addLink,
-  changeLink,
-  previewLink,
-  type LinkOptions,
-  type LinkValues,
-  type Preview,
-} from '../../api/links';
+import { addLink, changeLink, previewLink, type LinkOptions, type LinkValues, type Preview } from '../../api/links';
 import { Dialog } from '../../components/Dialog';
 import { explain } from '../../components/Failure';
 import { plain } from '../../components/text';
@@ -43,7 +36,11 @@ export function LinkDialog({ old, onClose }: { old: LinkOptions | null; onClose:
   const submit = (values: Values) =>
     attempt(async () => {
       const request = requestOf(old, values);
-      if (old) await finish(risky((force) => changeLink(request, force)), 'Saved');
+      if (old)
+        await finish(
+          risky((force) => changeLink(request, force)),
+          'Saved',
+        );
       else if (previewed) await finish(addLink(previewed.request), 'Created');
       else setPreviewed({ request, preview: await previewLink(request) });
     });
@@ -87,9 +84,7 @@ export function LinkDialog({ old, onClose }: { old: LinkOptions | null; onClose:
         </Form>
       </div>
       {previewed && <LinkPreview preview={previewed.preview} />}
-      {failure !== null && (
-        <Alert className="gap-above breaking" type="error" showIcon title={explain(failure, t)} />
-      )}
+      {failure !== null && <Alert className="gap-above breaking" type="error" showIcon title={explain(failure, t)} />}
     </Dialog>
   );
 }

@@ -20,8 +20,7 @@ const SOURCES: Partial<Record<Direction, Text>> = {
 };
 
 /** Returns the current value of a field. It is undefined during the first rendering. */
-const useField = <K extends keyof Values>(name: K) =>
-  Form.useWatch((values: Partial<Values>) => values[name]);
+const useField = <K extends keyof Values>(name: K) => Form.useWatch((values: Partial<Values>) => values[name]);
 
 /** The options of a link. The common options come first, and the other options are folded. */
 export function LinkFields({ old }: Props) {
@@ -29,8 +28,7 @@ export function LinkFields({ old }: Props) {
   const { namespaces } = useScope();
   const configurations = useField('configurations');
   const turned = old && configurations !== old.configurations && SOURCES[configurations ?? 'none'];
-  const options = (directions: Direction[]) =>
-    directions.map((value) => ({ value, label: t(DIRECTIONS[value]) }));
+  const options = (directions: Direction[]) => directions.map((value) => ({ value, label: t(DIRECTIONS[value]) }));
   return (
     <>
       <Row gutter={16}>
@@ -39,11 +37,7 @@ export function LinkFields({ old }: Props) {
             <Form.Item
               name="name"
               label={t('Name')}
-              rules={[
-                { required: true, whitespace: true },
-                nameRule('link', t),
-                unusedRule(listedBy(listLinks), t),
-              ]}
+              rules={[{ required: true, whitespace: true }, nameRule('link', t), unusedRule(listedBy(listLinks), t)]}
               extra={t('Copies show this name as their origin.')}
             >
               <Input autoFocus autoComplete="off" placeholder="old" maxLength={32} />
@@ -90,10 +84,7 @@ export function LinkFields({ old }: Props) {
           }))}
         />
       </Form.Item>
-      <Collapse
-        size="small"
-        items={[{ key: 'more', label: t('More options'), children: <RareFields old={old} /> }]}
-      />
+      <Collapse size="small" items={[{ key: 'more', label: t('More options'), children: <RareFields old={old} /> }]} />
     </>
   );
 }
@@ -123,11 +114,7 @@ function Login({ old }: Props) {
           dependencies={['to', 'user']}
           rules={[
             (form) => ({
-              required: needsPassword(
-                old,
-                form.getFieldValue('to') as string,
-                form.getFieldValue('user') as string,
-              ),
+              required: needsPassword(old, form.getFieldValue('to') as string, form.getFieldValue('user') as string),
               message: old
                 ? t('A new address or user needs the password again.')
                 : t('Enter the password of this user.'),
@@ -135,11 +122,7 @@ function Login({ old }: Props) {
           ]}
           extra={isKept ? t('Leave it empty to keep the password.') : t('The password is never shown again.')}
         >
-          <Input.Password
-            autoComplete="new-password"
-            disabled={!hasUser}
-            placeholder={isKept ? t('Unchanged') : ''}
-          />
+          <Input.Password autoComplete="new-password" disabled={!hasUser} placeholder={isKept ? t('Unchanged') : ''} />
         </Form.Item>
       </Col>
     </Row>
@@ -192,7 +175,9 @@ function RareFields({ old }: Props) {
       <Form.Item
         name="localUser"
         label={label('User in this cluster', '--local-user')}
-        extra={t('The link writes configurations as this user. A protected namespace needs a user with an exempt role.')}
+        extra={t(
+          'The link writes configurations as this user. A protected namespace needs a user with an exempt role.',
+        )}
       >
         <Input autoComplete="off" spellCheck={false} />
       </Form.Item>

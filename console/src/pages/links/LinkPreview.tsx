@@ -49,9 +49,7 @@ function Copied({ title, flow }: { title: string; flow: Flow }) {
       <NameList list={services} />
       <div>{t('{count} {count:configuration|configurations}', { count: configurations.count })}</div>
       <NameList list={configurations} />
-      {namespaces.count > 0 && (
-        <div>{t('{count} new {count:namespace|namespaces}', { count: namespaces.count })}</div>
-      )}
+      {namespaces.count > 0 && <div>{t('{count} new {count:namespace|namespaces}', { count: namespaces.count })}</div>}
       <NameList list={namespaces} />
     </section>
   );

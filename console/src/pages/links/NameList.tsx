@@ -14,8 +14,7 @@ export function NameList({ list: { names, count } }: { list: Names }) {
   if (count === 0) return null;
   return (
     <div className="note breaking">
-      {plain(shown.join(', '))}{' '}
-      {count > shown.length && t('and {count} more', { count: count - shown.length })}
+      {plain(shown.join(', '))} {count > shown.length && t('and {count} more', { count: count - shown.length })}
       {names.length > SHOWN && (
         <Button type="link" size="small" onClick={() => setOpen(!isOpen)}>
           {isOpen ? t('Hide') : t('Show')}

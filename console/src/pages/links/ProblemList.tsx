@@ -64,8 +64,7 @@ export function ProblemList({ list: { problems, problemCount }, link }: Props) {
     const own = REASONS[one.code];
     return own ? t(own) : plain(t.field(one, 'reason'));
   };
-  const headingOf = (one: Problem) =>
-    t(NOTES[one.code] ?? 'Not copied, because {reason}:', { reason: reasonOf(one) });
+  const headingOf = (one: Problem) => t(NOTES[one.code] ?? 'Not copied, because {reason}:', { reason: reasonOf(one) });
   const urgent = problems.filter((one) => one.needsAction);
   const harmless = problems.filter((one) => !one.needsAction);
   const resolvable = urgent.filter((one) => one.canOverwrite);
@@ -132,9 +131,7 @@ export function ProblemList({ list: { problems, problemCount }, link }: Props) {
                       type="link"
                       size="small"
                       danger
-                      onClick={() =>
-                        ask(link, t('Overwrite {name}?', { name: plain(one.item) }), [one], false)
-                      }
+                      onClick={() => ask(link, t('Overwrite {name}?', { name: plain(one.item) }), [one], false)}
                     >
                       {t('Overwrite')}
                     </Button>

@@ -2,8 +2,7 @@ import type { LinkOptions, LinkValues } from '../../api/links';
 import { itemsIn } from '../../components/text';
 
 /** The fields of the form. An emptied number is null. */
-export interface Values
-  extends Omit<LinkOptions, 'to' | 'services' | 'hasTrust' | 'grpcOffset' | 'graceSeconds'> {
+export interface Values extends Omit<LinkOptions, 'to' | 'services' | 'hasTrust' | 'grpcOffset' | 'graceSeconds'> {
   to: string;
   services: string;
   grpcOffset: number | null;

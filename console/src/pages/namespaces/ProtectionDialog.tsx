@@ -43,11 +43,7 @@ export function ProtectionDialog({ namespaceId, onClose }: Props) {
   return (
     <FormDialog<{ color: Color; roles: string[] }>
       width={640}
-      title={
-        <InNamespace id={namespaceId}>
-          {before ? t('Protection of') : t('Protect the namespace')}
-        </InNamespace>
-      }
+      title={<InNamespace id={namespaceId}>{before ? t('Protection of') : t('Protect the namespace')}</InNamespace>}
       button={before ? 'Save' : 'Protect'}
       done="Saved"
       initialValues={{ color: before?.color ?? 'red', roles: exempt }}
@@ -70,13 +66,9 @@ export function ProtectionDialog({ namespaceId, onClose }: Props) {
                 'Direct writes are refused on every API, and so are all writes without a login. Programs that publish here (pipelines, Dubbo, Sentinel) have to log in as a user of an exempt role.',
               )}
             </li>
-            <li>
-              {t('With a database, protection does not stop SQL or a Nacos on the same tables.')}
-            </li>
+            <li>{t('With a database, protection does not stop SQL or a Nacos on the same tables.')}</li>
             {username === '' && (
-              <li>
-                {t('This console has no login, so it can no longer change these configurations.')}
-              </li>
+              <li>{t('This console has no login, so it can no longer change these configurations.')}</li>
             )}
           </ul>
         }
@@ -93,9 +85,7 @@ export function ProtectionDialog({ namespaceId, onClose }: Props) {
       <Form.Item
         name="roles"
         label={t('Exempt roles')}
-        extra={t(
-          'Their users publish without an approval. Administrators are exempt only if their role is here.',
-        )}
+        extra={t('Their users publish without an approval. Administrators are exempt only if their role is here.')}
       >
         <Select
           mode="tags"

@@ -40,9 +40,7 @@ export function RecentChanges() {
           <li key={one.id}>
             <Name text={one.stores?.name ?? one.dataId} to={pathOf(one)} />
             <span className="note">
-              {plain(
-                [one.namespaceId, t(actionOf(one)), t.user(one.user)].filter(Boolean).join(' · '),
-              )}
+              {plain([one.namespaceId, t(actionOf(one)), t.user(one.user)].filter(Boolean).join(' · '))}
             </span>
             <span className="muted">
               <Time at={one.at} />

@@ -40,8 +40,7 @@ export function TrendChart({ title, series, points }: Props) {
     series === 'pushes' &&
       minute?.missedPushes &&
       t('{count} per second not confirmed', { count: format(minute.missedPushes) }),
-    minute?.publications &&
-      t('{count} configuration {count:change|changes}', { count: minute.publications }),
+    minute?.publications && t('{count} configuration {count:change|changes}', { count: minute.publications }),
     isElection && t('Leader election'),
     t('Data of {count} {count:node|nodes}', { count: minute?.nodes ?? 0 }),
   ].filter((line) => typeof line === 'string');

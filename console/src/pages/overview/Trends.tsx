@@ -53,19 +53,13 @@ export default function Trends() {
           })}
         </p>
       )}
-      {points[0] && (
-        <p className="note">
-          {t('The graphs begin at {time}.', { time: timeOfDay(points[0].at) })}
-        </p>
-      )}
+      {points[0] && <p className="note">{t('The graphs begin at {time}.', { time: timeOfDay(points[0].at) })}</p>}
       {points.length > 0 && (
         <div className="halves trend-charts">
           <TrendChart title={t('Requests per second')} series="requests" points={points} />
           <TrendChart title={t('Pushes per second')} series="pushes" points={points} />
           <TrendChart title={t('Open gRPC connections')} series="connections" points={points} />
-          {isAdmin && (
-            <TrendChart title={t('Usable instances')} series="instances" points={points} />
-          )}
+          {isAdmin && <TrendChart title={t('Usable instances')} series="instances" points={points} />}
         </div>
       )}
     </>

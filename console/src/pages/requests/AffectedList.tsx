@@ -25,20 +25,15 @@ export function EffectTag({ effect }: { effect: Effect }) {
 /** Names what is about to happen to some configurations; deletions come first. */
 export function AffectedList({ configs }: { configs: (ConfigName & { effect: Effect })[] }) {
   const { t } = useTranslation();
-  const sorted = Object.keys(EFFECTS).flatMap((effect) =>
-    configs.filter((one) => one.effect === effect),
-  );
+  const sorted = Object.keys(EFFECTS).flatMap((effect) => configs.filter((one) => one.effect === effect));
   return (
     <ul className="effects" tabIndex={0} aria-label={t('Configurations')}>
       {sorted.slice(0, SHOWN).map((one) => (
         <li key={placeOf(one)}>
-          <EffectTag effect={one.effect} /> {plain(one.dataId)}{' '}
-          <span className="muted">{plain(one.groupName)}</span>
+          <EffectTag effect={one.effect} /> {plain(one.dataId)} <span className="muted">{plain(one.groupName)}</span>
         </li>
       ))}
-      {configs.length > SHOWN && (
-        <li className="muted">{t('and {count} more', { count: configs.length - SHOWN })}</li>
-      )}
+      {configs.length > SHOWN && <li className="muted">{t('and {count} more', { count: configs.length - SHOWN })}</li>}
     </ul>
   );
 }

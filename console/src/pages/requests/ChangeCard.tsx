@@ -68,9 +68,7 @@ export function ChangeCard({ request, change, onEdit }: Props) {
         {hasDraft && <Tag>{t('Not saved yet')}</Tag>}
         <span className="actions">
           {mayComment && <Button onClick={() => commentOn(null)}>{t('Comment')}</Button>}
-          {mayRevise && request.changeCount > 1 && (
-            <Button onClick={askTakeOut}>{t('Take out')}</Button>
-          )}
+          {mayRevise && request.changeCount > 1 && <Button onClick={askTakeOut}>{t('Take out')}</Button>}
           {mayRevise && (outdated || after) && (
             <Button type={outdated ? 'primary' : 'default'} onClick={onEdit}>
               {outdated ? t('Bring up to date') : t('Edit')}
@@ -98,10 +96,7 @@ export function ChangeCard({ request, change, onEdit }: Props) {
             before={before?.content ?? ''}
             after={after?.content ?? ''}
             format={(after ?? before)?.type ?? 'text'}
-            captions={[
-              t('Before'),
-              mayComment && after ? t('After (click a line number to comment)') : t('After'),
-            ]}
+            captions={[t('Before'), mayComment && after ? t('After (click a line number to comment)') : t('After')]}
             onLine={mayComment && after ? commentOn : undefined}
           />
         </Masked>

@@ -66,9 +66,7 @@ export function ChangeDialog({ request, change, onClose }: Props) {
 
   const save = async () => {
     if (!canSave) return;
-    const wanted = after
-      ? { ...(current && adopted(change, fieldsOf(current))), content }
-      : { remove: true as const };
+    const wanted = after ? { ...(current && adopted(change, fieldsOf(current))), content } : { remove: true as const };
     const edit: Edit = { groupName, dataId, baseMd5: now.md5, ...wanted };
     await attempt.run(async () => {
       await reviseRequest(request.id, { changes: [edit] }, attempt.force);
@@ -92,9 +90,7 @@ export function ChangeDialog({ request, change, onClose }: Props) {
       keyboard={after === undefined || needsJoin}
       title={
         <InNamespace>
-          {outdated
-            ? t('Bring {name} up to date', { name })
-            : t('Edit {name} in the request', { name })}
+          {outdated ? t('Bring {name} up to date', { name }) : t('Edit {name} in the request', { name })}
         </InNamespace>
       }
       okText={t('Save in the request')}
@@ -119,9 +115,7 @@ export function ChangeDialog({ request, change, onClose }: Props) {
       ) : (
         <>
           {outdated && <ChangedSince change={change} current={current} />}
-          {outdated && after && (
-            <h2>{needsJoin ? t('Join it with your change') : t('What you propose now')}</h2>
-          )}
+          {outdated && after && <h2>{needsJoin ? t('Join it with your change') : t('What you propose now')}</h2>}
           {needsJoin && (
             <Masked dataId={dataId}>
               <ConflictView base={base.content} theirs={now.content} ours={content} onMerged={type} />

@@ -23,10 +23,7 @@ export function Changes({ request }: { request: ChangeRequest }) {
   const [wantedPage, setPage] = useState(1);
   const count = request.changes.length;
   const page = Math.min(wantedPage, Math.ceil(count / PAGE_SIZE));
-  const changes =
-    count > PAGE_SIZE
-      ? request.changes.toSorted((a, b) => isFlagged(b) - isFlagged(a))
-      : request.changes;
+  const changes = count > PAGE_SIZE ? request.changes.toSorted((a, b) => isFlagged(b) - isFlagged(a)) : request.changes;
   const edited = changes.find((one) => placeOf(one) === edit);
   const pages = (
     <Pagination

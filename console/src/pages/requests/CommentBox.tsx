@@ -23,8 +23,7 @@ export function CommentBox({ id, place, line, onClose }: Props) {
   const run = useAction();
   const [text, setText] = useTypedText(commentDraft(id, place));
   const [isBusy, setBusy] = useState(false);
-  const label =
-    place === '' ? t('Comment on the whole request') : t('Comment on this configuration');
+  const label = place === '' ? t('Comment on the whole request') : t('Comment on this configuration');
   const clear = () => {
     setText('');
     onClose?.();
@@ -50,9 +49,7 @@ export function CommentBox({ id, place, line, onClose }: Props) {
         onPressEnter={(event) => (event.ctrlKey || event.metaKey) && void send()}
       />
       <div className="actions">
-        {line && (
-          <InputNumber {...line} min={1} precision={0} prefix={t('Line')} aria-label={t('Line')} />
-        )}
+        {line && <InputNumber {...line} min={1} precision={0} prefix={t('Line')} aria-label={t('Line')} />}
         {onClose && <Button onClick={clear}>{t('Discard')}</Button>}
         <Button disabled={text.trim() === ''} loading={isBusy} onClick={() => void send()}>
           {t('Send')}

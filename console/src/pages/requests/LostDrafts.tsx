@@ -8,9 +8,7 @@ import { placeOf } from './places';
 /** Shows what was typed for changes that can no longer be edited, so that it can be copied. */
 export function LostDrafts({ request }: { request: ChangeRequest }) {
   const { t } = useTranslation();
-  const editable = new Set(
-    request.operations.includes('REVISE') ? request.changes.map(placeOf) : [],
-  );
+  const editable = new Set(request.operations.includes('REVISE') ? request.changes.map(placeOf) : []);
   return useDraftKeys()
     .filter((key) => key.request === request.id && !editable.has(placeOf(key)))
     .map((key) => (

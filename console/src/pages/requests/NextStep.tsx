@@ -14,10 +14,8 @@ function stepOf(request: ChangeRequest, isProtected: boolean): Text | undefined 
       if (!isProtected) {
         return 'Nothing is published yet. This namespace is not protected, so an approval is optional.';
       }
-      if (mayPublish)
-        return 'Nothing is published yet. Your role is exempt, so you need no approval.';
-      if (author === '')
-        return 'It was made without a login, so nobody can approve it. Make it again.';
+      if (mayPublish) return 'Nothing is published yet. Your role is exempt, so you need no approval.';
+      if (author === '') return 'It was made without a login, so nobody can approve it. Make it again.';
       return operations.includes('APPROVE')
         ? 'It waits for your review. Once it is approved, it can be published.'
         : 'It waits for the approval of a second user who may change these configurations. Send them the address of this page.';
@@ -47,8 +45,7 @@ export function NextStep({ request }: { request: ChangeRequest }) {
   const isProtected = protectionOf(useScope(), request.namespaceId) !== undefined;
   const { status, events, changes, operations } = request;
   const step = stepOf(request, isProtected);
-  const rejection =
-    status === 'REJECTED' ? events.findLast((one) => one.kind === 'REJECTED') : undefined;
+  const rejection = status === 'REJECTED' ? events.findLast((one) => one.kind === 'REJECTED') : undefined;
   const count = changes.filter((one) => one.outdated).length;
   const unparsed = changes.filter((one) => one.problem).length;
   const look: AlertProps = { showIcon: true, role: 'status', className: 'gap-below compact' };

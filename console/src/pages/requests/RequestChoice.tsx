@@ -33,9 +33,7 @@ export function RequestChoice({ proposal, now, alwaysNoted = false }: Props) {
           showIcon
           title={
             username === ''
-              ? t(
-                  'This namespace is protected, so changes need a login, and this console has none.',
-                )
+              ? t('This namespace is protected, so changes need a login, and this console has none.')
               : t('This namespace is protected: a second user has to approve the change.')
           }
         />

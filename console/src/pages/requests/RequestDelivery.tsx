@@ -36,12 +36,8 @@ export function RequestDelivery({ request }: { request: ChangeRequest }) {
         <b>{t('Gray release')}</b>
         {rule}
         <span className="actions">
-          {operations.some((one) => one !== 'COMMENT') && (
-            <Button onClick={end}>{t('End it')}</Button>
-          )}
-          {operations.includes('PUBLISH') && (
-            <Button onClick={() => setWidened(request)}>{t('Widen …')}</Button>
-          )}
+          {operations.some((one) => one !== 'COMMENT') && <Button onClick={end}>{t('End it')}</Button>}
+          {operations.includes('PUBLISH') && <Button onClick={() => setWidened(request)}>{t('Widen …')}</Button>}
         </span>
       </header>
       <div className="card-body">

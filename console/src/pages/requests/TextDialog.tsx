@@ -20,15 +20,7 @@ interface Props {
 }
 
 /** Dialog for a step of a request that comes with a text. */
-export function TextDialog({
-  draft,
-  initial = '',
-  title,
-  label,
-  change,
-  children,
-  ...rest
-}: Props) {
+export function TextDialog({ draft, initial = '', title, label, change, children, ...rest }: Props) {
   const { t } = useTranslation();
   const [typed, setTyped] = useTypedText(draft);
   return (
@@ -40,12 +32,7 @@ export function TextDialog({
     >
       {children}
       <Form.Item name="text" label={t(label)}>
-        <Input.TextArea
-          autoFocus
-          rows={3}
-          maxLength={TEXT_MAX}
-          onChange={({ target }) => setTyped(target.value)}
-        />
+        <Input.TextArea autoFocus rows={3} maxLength={TEXT_MAX} onChange={({ target }) => setTyped(target.value)} />
       </Form.Item>
     </FormDialog>
   );

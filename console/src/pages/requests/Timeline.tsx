@@ -39,11 +39,7 @@ export function Timeline({ request, only }: Props) {
     const { kind, text } = event;
     if (kind === 'RELEASED') return <GrayRule release={{ kind: 'address', rule: text }} />;
     if (kind !== 'ROLLED_BACK') return plainLines(t.field(event, 'text'));
-    return (
-      <Link to={requestPath({ namespaceId, id: Number(text) })}>
-        {`${t('Change request')} #${text}`}
-      </Link>
-    );
+    return <Link to={requestPath({ namespaceId, id: Number(text) })}>{`${t('Change request')} #${text}`}</Link>;
   };
   const items = events.flatMap((event, index) => {
     const [place, line] = splitPlace(event.place, known);
@@ -56,9 +52,7 @@ export function Timeline({ request, only }: Props) {
           {only === undefined && place !== '' && <code>{plain(place)}</code>}
           {line !== undefined && (
             <Tag>
-              {index < lastRevised
-                ? t('Line {line} of an earlier revision', { line })
-                : t('Line {line}', { line })}
+              {index < lastRevised ? t('Line {line} of an earlier revision', { line }) : t('Line {line}', { line })}
             </Tag>
           )}
           <span className="muted">

@@ -19,8 +19,7 @@ export function namesOf(request: RequestSummary, t: Translate, most = Infinity):
 }
 
 /** Returns whether the title of a request leaves out a part of its note. */
-export const hasLongNote = ({ note }: RequestSummary): boolean =>
-  note.includes('\n') || note.length > TITLE_MAX;
+export const hasLongNote = ({ note }: RequestSummary): boolean => note.includes('\n') || note.length > TITLE_MAX;
 
 /** Returns the number of a request and the beginning of its note, or else what it changes. */
 export function titleOf(request: RequestSummary, t: Translate): string {

@@ -64,13 +64,9 @@ export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
   const isFiltered = filter.address !== '' || filter.state !== '';
   const hasCopies = instances.data?.pageItems.some((one) => originOf(one) !== '') === true;
 
-  const findUnconfirmed = ({ ip, port }: Instance) =>
-    unconfirmed.find((one) => one.ip === ip && one.port === port);
+  const findUnconfirmed = ({ ip, port }: Instance) => unconfirmed.find((one) => one.ip === ip && one.port === port);
   const isLast = (instance: Instance) =>
-    instance.enabled &&
-    instance.healthy &&
-    instance.weight > 0 &&
-    instances.data?.service.callableCount === 1;
+    instance.enabled && instance.healthy && instance.weight > 0 && instances.data?.service.callableCount === 1;
   const switchOffCopy = (instance: Instance, title: string, advice: Text) => {
     confirm({
       title,
@@ -111,9 +107,7 @@ export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
   const reset = (instance: Instance) =>
     confirm({
       title: t('Reset the overrides of {name}?', { name: nameOf(instance) }),
-      effect: t(
-        'Clients get the instance as it has registered itself, also if it is switched off now.',
-      ),
+      effect: t('Clients get the instance as it has registered itself, also if it is switched off now.'),
       button: 'Reset',
       done: 'Saved',
       change: () => resetOverride(place, instance),
@@ -177,13 +171,9 @@ export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
             })}
           </span>
         )}
-        {hasCopies && (
-          <span className="muted">{t('A copy follows its original on the other side')}</span>
-        )}
+        {hasCopies && <span className="muted">{t('A copy follows its original on the other side')}</span>}
         {hasEphemeral && !hasCopies && (
-          <span className="muted">
-            {t('Ephemeral instances live by their heartbeats or their connection')}
-          </span>
+          <span className="muted">{t('Ephemeral instances live by their heartbeats or their connection')}</span>
         )}
         {canWrite && (
           <span className="actions">
@@ -293,9 +283,7 @@ export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
         </div>
       )}
       {edited && <InstanceDialog place={place} instance={edited} onClose={() => setEdited(null)} />}
-      {isChecking && (
-        <HealthCheckDialog place={place} cluster={cluster} onClose={() => setChecking(false)} />
-      )}
+      {isChecking && <HealthCheckDialog place={place} cluster={cluster} onClose={() => setChecking(false)} />}
     </section>
   );
 }

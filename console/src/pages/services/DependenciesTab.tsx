@@ -34,7 +34,9 @@ export function DependenciesTab({ place }: { place: ServiceKey }) {
         <Side kind="callees" title={t('Calls')} neighbours={calleesOf(data)} />
       </div>
       <p className="muted">
-        {t('Pharos knows only subscribers. It does not know callers that use DNS, query without subscribing, or are behind a link.')}
+        {t(
+          'Pharos knows only subscribers. It does not know callers that use DNS, query without subscribing, or are behind a link.',
+        )}
       </p>
     </>
   );

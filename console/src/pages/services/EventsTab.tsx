@@ -48,11 +48,7 @@ export function EventsTab({ place }: { place: ServiceKey }) {
   return (
     <>
       <div className="filters">
-        <SearchField
-          value={filter.address}
-          label={t('IP or IP:port')}
-          onSearch={(address) => setFilter({ address })}
-        />
+        <SearchField value={filter.address} label={t('IP or IP:port')} onSearch={(address) => setFilter({ address })} />
         <Select
           className="search"
           aria-label={t('Event')}
@@ -119,8 +115,7 @@ export function EventsTab({ place }: { place: ServiceKey }) {
 function Reason({ reason }: { reason: EventReason }) {
   const { t } = useTranslation();
   const brief = (agent: string) => (agent.startsWith('Mozilla/') ? t('Web browser') : agent);
-  const client =
-    reason.type === 'REQUEST' ? [reason.app, brief(reason.agent), reason.connection] : [];
+  const client = reason.type === 'REQUEST' ? [reason.app, brief(reason.agent), reason.connection] : [];
   return (
     <>
       {plain(reasonInWords(reason, t))}

@@ -17,8 +17,7 @@ interface Props {
 
 const addressOf = ({ ip, port }: FoundInstance) => `${ip}:${port}`;
 
-const pathOf = (one: FoundInstance) =>
-  `${servicePath(one)}&address=${encodeURIComponent(addressOf(one))}`;
+const pathOf = (one: FoundInstance) => `${servicePath(one)}&address=${encodeURIComponent(addressOf(one))}`;
 
 /** The instances at an address, in all services and namespaces. */
 export function FoundInstances({ address, paging, onPage }: Props) {
@@ -56,10 +55,7 @@ export function FoundInstances({ address, paging, onPage }: Props) {
             title: t('State of instances'),
             render: (_, { healthy, enabled }) =>
               enabled ? (
-                <Badge
-                  status={healthy ? 'success' : 'error'}
-                  text={healthy ? t('Healthy') : t('Unhealthy')}
-                />
+                <Badge status={healthy ? 'success' : 'error'} text={healthy ? t('Healthy') : t('Unhealthy')} />
               ) : (
                 <Badge status="warning" text={t('Switched off')} />
               ),

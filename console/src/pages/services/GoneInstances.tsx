@@ -61,9 +61,7 @@ export function GoneInstances({ search }: { search: Query<Search> }) {
           />
         </>
       )}
-      {goneTruncated && (
-        <p className="muted">{t('Instances may be left out; narrow the address.')}</p>
-      )}
+      {goneTruncated && <p className="muted">{t('Instances may be left out; narrow the address.')}</p>}
     </>
   );
 }

@@ -34,9 +34,7 @@ export function HealthCheckDialog({ place, cluster, onClose }: Props) {
       useInstancePortForCheck,
       metadata: fromRows(metadata),
       healthChecker: {
-        ...(values.type === cluster.healthChecker.type
-          ? cluster.healthChecker
-          : { type: values.type }),
+        ...(values.type === cluster.healthChecker.type ? cluster.healthChecker : { type: values.type }),
         ...(values.type === 'HTTP' ? http : {}),
       },
     };
@@ -65,11 +63,7 @@ export function HealthCheckDialog({ place, cluster, onClose }: Props) {
         <Select options={['TCP', 'HTTP', 'NONE'].map((value) => ({ value, label: value }))} />
       </Form.Item>
       <HttpFields />
-      <Form.Item
-        name="useInstancePortForCheck"
-        label={t('Check the port of the instance')}
-        valuePropName="checked"
-      >
+      <Form.Item name="useInstancePortForCheck" label={t('Check the port of the instance')} valuePropName="checked">
         <Switch />
       </Form.Item>
       <Form.Item name="healthyCheckPort" label={t('Else this port')}>

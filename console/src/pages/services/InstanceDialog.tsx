@@ -40,11 +40,7 @@ export function InstanceDialog({ place, instance, onClose }: Props) {
       );
     }
     const changed: Partial<Override> = {
-      metadata: fromRows(
-        toRows(typed).filter(
-          ([key, value]) => key in overridden || value !== instance.metadata[key],
-        ),
-      ),
+      metadata: fromRows(toRows(typed).filter(([key, value]) => key in overridden || value !== instance.metadata[key])),
     };
     if (weight !== instance.weight) changed.weight = weight;
     if (enabled !== instance.enabled) changed.enabled = enabled;
@@ -84,9 +80,7 @@ export function InstanceDialog({ place, instance, onClose }: Props) {
       <Form.Item
         name="metadata"
         label={t('Metadata')}
-        extra={t(
-          'What you change here stays when the instance registers again, until you reset it.',
-        )}
+        extra={t('What you change here stays when the instance registers again, until you reset it.')}
       >
         <MetadataEditor />
       </Form.Item>

@@ -11,8 +11,7 @@ import { LOST_CONTACTS } from './reasons';
 const CAUSES: Record<Instance['check'], Text> = {
   SELF_REPORTED: 'Its client sends no heartbeats, or has registered it as unhealthy.',
   NOT_CHECKED: 'Not checked: it keeps the health that it has.',
-  NOT_ALLOWED:
-    'Not checked: its address is outside pharos.registry.allowed-networks. It keeps its registered health.',
+  NOT_ALLOWED: 'Not checked: its address is outside pharos.registry.allowed-networks. It keeps its registered health.',
   ALIVE: 'It answers again, and becomes healthy after a few checks.',
   NO_RESPONSE: 'It does not answer the health check.',
   REFUSED: 'It refuses the connection of the health check, or answers it with an error.',
@@ -59,9 +58,7 @@ export function InstanceHealth({ instance, lost }: Props) {
         <span className="unseen">{t('Healthy')}</span>
       ) : (
         <div className="problem">
-          {unhealthySince === undefined
-            ? t('Unhealthy')
-            : t('Unhealthy since {time}', { time: clock(unhealthySince) })}
+          {unhealthySince === undefined ? t('Unhealthy') : t('Unhealthy since {time}', { time: clock(unhealthySince) })}
         </div>
       )}
       {(!healthy || check === 'NOT_ALLOWED') && <div className="muted">{cause}</div>}

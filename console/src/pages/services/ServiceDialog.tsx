@@ -79,11 +79,7 @@ export function ServiceDialog({ service, onClose }: Props) {
           <Form.Item name="groupName" label={t('Group')} rules={[{ required: true }, nameRule('serviceGroup', t)]}>
             <Input />
           </Form.Item>
-          <Form.Item
-            name="ephemeral"
-            label={t('Instances disappear when their clients do')}
-            valuePropName="checked"
-          >
+          <Form.Item name="ephemeral" label={t('Instances disappear when their clients do')} valuePropName="checked">
             <Switch />
           </Form.Item>
         </>

@@ -13,8 +13,7 @@ export interface Neighbour {
 
 const NAMED_SERVICES_MAX = 3;
 
-const busiestFirst = (all: Neighbour[]) =>
-  all.sort((a, b) => b.clients - a.clients || a.name.localeCompare(b.name));
+const busiestFirst = (all: Neighbour[]) => all.sort((a, b) => b.clients - a.clients || a.name.localeCompare(b.name));
 
 function namesOf(services: ServiceKey[]): string {
   const names = services.slice(0, NAMED_SERVICES_MAX).map((one) => one.serviceName);

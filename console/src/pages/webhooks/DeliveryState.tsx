@@ -27,9 +27,7 @@ export function DeliveryState({ webhook }: { webhook: Webhook }) {
       {lastFailureAt > 0 && (
         <div className="note">
           {t('Last failure:')} <Time at={lastFailureAt} />
-          <div className={hasFailed ? 'problem' : undefined}>
-            {plain(t.field(webhook, 'lastFailure'))}
-          </div>
+          <div className={hasFailed ? 'problem' : undefined}>{plain(t.field(webhook, 'lastFailure'))}</div>
         </div>
       )}
     </>

@@ -78,9 +78,7 @@ export function WebhookDialog({ old, onClose }: { old: Webhook | null; onClose: 
         )}
         <Col flex="1 1 140px">
           <Form.Item name="format" label={t('Format')}>
-            <Select
-              options={Object.entries(FORMATS).map(([value, text]) => ({ value, label: t(text) }))}
-            />
+            <Select options={Object.entries(FORMATS).map(([value, text]) => ({ value, label: t(text) }))} />
           </Form.Item>
         </Col>
         <Col flex="1 1 140px">
@@ -104,11 +102,7 @@ export function WebhookDialog({ old, onClose }: { old: Webhook | null; onClose: 
             : t('It may have a token, so only its host is shown again.')
         }
       >
-        <Input
-          autoComplete="off"
-          spellCheck={false}
-          placeholder={old ? t('Unchanged') : 'https://'}
-        />
+        <Input autoComplete="off" spellCheck={false} placeholder={old ? t('Unchanged') : 'https://'} />
       </Form.Item>
       <SecretFields isSigned={old?.signed === true} />
       <Form.Item
