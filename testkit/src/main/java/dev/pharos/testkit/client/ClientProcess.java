@@ -44,8 +44,8 @@ import org.awaitility.core.ConditionTimeoutException;
  * <p>Thread: the client executes commands one after another, from any thread.
  */
 public final class ClientProcess implements AutoCloseable {
-    private static final Duration ANSWER = Duration.ofMinutes(3);
-    private static final Duration ARRIVAL = Duration.ofMinutes(3);
+    private static final Duration ANSWER = Duration.ofMinutes(1);
+    private static final Duration ARRIVAL = Duration.ofMinutes(1);
     private static final Duration END = Duration.ofSeconds(3);
     private static final Duration RETRY_MAX = ANSWER.plusMinutes(2);
     private static final String EXIT = DriverMessage.of("exit", "id", "exit").text();
@@ -139,10 +139,8 @@ public final class ClientProcess implements AutoCloseable {
         Awaitility.await(name + " publishes " + dataId)
                 .atMost(RETRY_MAX)
                 .until(
-                        () ->
-                                call("publish", "dataId", dataId, "content", content)
-                                        .need("done")
-                                        .equals("true"));
+                        () -> call("publish", "dataId", dataId, "content", content).need("done"),
+                        seen -> seen.equals("true"));
     }
 
     /** Executes a command once; after a failure, the reply contains {@code error}. */
@@ -260,7 +258,7 @@ public final class ClientProcess implements AutoCloseable {
         children.forEach(ProcessHandle::destroyForcibly);
     }
 
-    /** Asks the client to close, and waits for its end. Fails: after three minutes. */
+    /** Asks the client to close, and waits for its end. Fails: after a minute. */
     void exit() {
         commands.println(EXIT);
         process.onExit().orTimeout(ANSWER.toSeconds(), TimeUnit.SECONDS).join();

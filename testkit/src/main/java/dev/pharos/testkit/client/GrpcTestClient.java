@@ -29,7 +29,7 @@ import org.awaitility.Awaitility;
  * <p>Thread: any.
  */
 public final class GrpcTestClient implements AutoCloseable {
-    private static final int TIMEOUT_SECONDS = 300;
+    private static final int TIMEOUT_SECONDS = 60;
     private static final int ATTEMPTS = 5;
     private static final Pattern REQUEST_ID = Pattern.compile("\"requestId\":\"([^\"]*)\"");
     private static final Pattern PUSHED_TYPE = Pattern.compile("[A-Za-z]+Request");

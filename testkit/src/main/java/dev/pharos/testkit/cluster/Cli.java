@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs commands of {@code pharos}. Tests of the distribution run them through its script. */
 public final class Cli {
-    private static final int TIMEOUT_SECONDS = 300;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private Cli() {}
 
@@ -27,8 +27,7 @@ public final class Cli {
 
     /**
      * Runs a command in this JVM, which saves the second that a new one needs. Its log lines go to
-     * {@code target/test.log}, not into the result. Fails: when it has not ended within five
-     * minutes.
+     * {@code target/test.log}, not into the result. Fails: when it has not ended within a minute.
      */
     public static Result run(String... words) {
         StringWriter text = new StringWriter();
@@ -44,7 +43,7 @@ public final class Cli {
 
     /**
      * Runs a command as a process, after words such as those that enter a network namespace. Fails:
-     * when it has not ended within five minutes.
+     * when it has not ended within a minute.
      */
     public static Result runAsProcess(List<String> before, String... words) {
         try {

@@ -25,7 +25,7 @@ import org.awaitility.core.ConditionTimeoutException;
  */
 public final class Curl implements AutoCloseable {
     private static final String CONFIGS = "/v1/cs/configs";
-    private static final Duration REFUSED_MAX = Duration.ofMinutes(3);
+    private static final Duration REFUSED_MAX = Duration.ofMinutes(1);
 
     private final String base;
 

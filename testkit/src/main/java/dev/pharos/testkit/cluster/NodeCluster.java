@@ -15,7 +15,7 @@ import org.awaitility.Awaitility;
 /** A cluster of several nodes on this machine, each a process, at adjacent ports. */
 public final class NodeCluster implements AutoCloseable {
     /** Timeout. An election takes a second, but a busy machine is slower. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static final int PORT = 8848;
 
@@ -27,7 +27,7 @@ public final class NodeCluster implements AutoCloseable {
 
     /**
      * Starts nodes without data on the loopback address, all at once, and waits until there is a
-     * leader and all accept durable writes. Fails: when that takes more than ten minutes.
+     * leader and all accept durable writes. Fails: when that takes more than a minute.
      *
      * @param folder gets a folder for each node
      * @param options further options of each command line
@@ -114,7 +114,9 @@ public final class NodeCluster implements AutoCloseable {
             // A new member opens its database only after another member has confirmed it.
             Awaitility.await(node.address() + " accepts durable writes")
                     .atMost(TIMEOUT)
-                    .until(() -> !curl.send("GET", "/v1/cs/health").body().startsWith("DOWN"));
+                    .until(
+                            () -> curl.send("GET", "/v1/cs/health").body(),
+                            seen -> !seen.startsWith("DOWN"));
         }
     }
 

@@ -32,9 +32,9 @@ public final class NodeProcess implements TestNode {
     private static final AotCache CLASSES = new AotCache("node", TypicalNodeRun::record);
 
     /** Eight nodes that start at once on two busy cores have taken more than 30 s. */
-    private static final Duration READY = Duration.ofMinutes(5);
+    private static final Duration READY = Duration.ofMinutes(1);
 
-    private static final Duration STOPPED = Duration.ofMinutes(3);
+    private static final Duration STOPPED = Duration.ofMinutes(1);
     private static final int LOG_LINES_SHOWN = 40;
 
     private final Path folder;
@@ -69,8 +69,8 @@ public final class NodeProcess implements TestNode {
     }
 
     /**
-     * Starts a node without data, and waits until it is ready. Fails: when that takes more than 5
-     * min.
+     * Starts a node without data, and waits until it is ready. Fails: when that takes more than a
+     * minute.
      *
      * @param folder for its data and its log; earlier content is deleted
      * @param options further options of the command line
@@ -157,7 +157,7 @@ public final class NodeProcess implements TestNode {
         Signals.send("-CONT", pid());
     }
 
-    /** Stops it like an operator does. Fails: when that takes more than 3 min. */
+    /** Stops it like an operator does. Fails: when that takes more than a minute. */
     public void stop() {
         process.destroy();
         process.onExit().completeOnTimeout(process, STOPPED.toSeconds(), TimeUnit.SECONDS).join();

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * do.
  */
 public final class TestHttp implements AutoCloseable {
-    private static final Duration ANSWER = Duration.ofMinutes(3);
+    private static final Duration ANSWER = Duration.ofMinutes(1);
 
     private final HttpClient http;
 
@@ -35,7 +35,7 @@ public final class TestHttp implements AutoCloseable {
                         .build();
     }
 
-    /** Returns a request without a body, which waits three minutes for its response. */
+    /** Returns a request without a body, which waits a minute for its response. */
     public static HttpRequest.Builder request(String method, URI uri) {
         return HttpRequest.newBuilder(uri).timeout(ANSWER).method(method, BodyPublishers.noBody());
     }

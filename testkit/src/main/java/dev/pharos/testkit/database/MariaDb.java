@@ -23,7 +23,7 @@ import org.awaitility.Awaitility;
  * PHAROS_TEST_MYSQLD} has the path of a {@code mysqld}, that MySQL server is started instead.
  */
 public final class MariaDb implements DatabaseServer {
-    private static final Duration READY = Duration.ofMinutes(5);
+    private static final Duration READY = Duration.ofMinutes(1);
     private static final List<String> OPTIONS =
             List.of(
                     "--bind-address=127.0.0.1",

@@ -19,7 +19,7 @@ import org.awaitility.Awaitility;
  * folder of the test.
  */
 public final class PostgreSql implements DatabaseServer {
-    private static final Duration READY = Duration.ofMinutes(5);
+    private static final Duration READY = Duration.ofMinutes(1);
     private static final List<String> OPTIONS =
             List.of(
                     "--listen_addresses=127.0.0.1",
@@ -159,7 +159,9 @@ public final class PostgreSql implements DatabaseServer {
         List<List<String>> before = rows("", query);
         run("ALTER SYSTEM SET " + name + " = '" + value + "'");
         run("SELECT pg_reload_conf()");
-        Awaitility.await(name).atMost(READY).until(() -> !rows("", query).equals(before));
+        Awaitility.await(name)
+                .atMost(READY)
+                .until(() -> rows("", query), seen -> !seen.equals(before));
     }
 
     @Override

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -106,7 +105,7 @@ final class BusyClient implements AutoCloseable {
     /** Waits for this many further rounds of calls. */
     void awaitRounds(int more) {
         int wanted = rounds.get() + more;
-        await().atMost(Duration.ofMinutes(5)).until(() -> rounds.get() >= wanted);
+        await().until(() -> rounds.get(), observed -> observed >= wanted);
     }
 
     /** Ends the calls, and checks that none has failed and that the listener is up to date. */

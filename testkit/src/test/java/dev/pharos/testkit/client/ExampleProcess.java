@@ -70,7 +70,7 @@ final class ExampleProcess implements AutoCloseable {
         await(count + " calls; see " + log)
                 .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(500))
-                .until(() -> calls(newOutput()).size() >= wanted);
+                .until(() -> calls(newOutput()).size(), seen -> seen >= wanted);
     }
 
     /** Returns one log line for each call since the last use of this method. */

@@ -16,7 +16,7 @@ final class PatternWatchClientIT {
     private static final Path FOLDER = Path.of("target", "clients", "patterns");
 
     /** The client also repeats its request every three minutes, if it missed something. */
-    private static final Duration SOON = Duration.ofMinutes(5);
+    private static final Duration SOON = Duration.ofMinutes(1);
 
     @Test
     void reportsChangesAtOtherNodesAlsoAfterAReconnect() {

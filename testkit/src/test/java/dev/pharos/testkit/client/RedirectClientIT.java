@@ -54,7 +54,7 @@ final class RedirectClientIT {
                 client.open();
                 client.call("register", "service", "stays", "ip", "20.18.7.1", "port", "8080");
                 client.call("listen", "dataId", CONFIG);
-                await().atMost(SOON).until(() -> connections(curl).size() == 2);
+                await().atMost(SOON).until(() -> connections(curl).size(), seen -> seen == 2);
                 Set<String> before = connections(curl);
                 await().during(STEADY)
                         .atMost(SOON)
@@ -87,7 +87,8 @@ final class RedirectClientIT {
                 client.expectContent(CONFIG, "one", SOON);
                 if (connections(follower).isEmpty()) {
                     move(cut, followers.getLast());
-                    await().atMost(SOON).until(() -> !connections(follower).isEmpty());
+                    await().atMost(SOON)
+                            .until(() -> connections(follower), seen -> !seen.isEmpty());
                 }
                 // An election on a busy machine may have moved the lead since the start.
                 await().atMost(SOON)
@@ -107,7 +108,7 @@ final class RedirectClientIT {
                 client.expectContent(CONFIG, "two", SOON);
 
                 move(follower, followers.getFirst());
-                await().atMost(SOON).until(() -> !connections(cut).isEmpty());
+                await().atMost(SOON).until(() -> connections(cut), seen -> !seen.isEmpty());
                 await().atMost(SOON)
                         .until(
                                 () -> {

@@ -190,7 +190,7 @@ final class RefusalsClientIT {
                             sdk, ClientWorkspace.at(node.address(), folder, sdk.name()));
             closing.push(client::kill);
             client.open();
-            await().until(() -> read("known").equals("before"));
+            await().until(() -> read("known"), seen -> seen.equals("before"));
             client.call("register", instance(old));
             client.call("subscribe", "service", old);
             client.expectInstances(old, list -> !list.isEmpty());
@@ -237,7 +237,7 @@ final class RefusalsClientIT {
                 client.call("subscribe", "service", late);
             }
             await("the registration")
-                    .until(() -> node.curl().instances(added).contains("127.0.0.1"));
+                    .until(() -> node.curl().instances(added), seen -> seen.contains("127.0.0.1"));
             await().until(() -> succeeds("register", instance(late)));
             client.expectInstances(late, list -> !list.isEmpty(), RECOVERY);
             client.expectContent("known", "after", RECOVERY);

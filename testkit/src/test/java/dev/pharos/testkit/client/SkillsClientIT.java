@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -146,8 +145,7 @@ final class SkillsClientIT {
                 .isEqualTo("1.0.0 for you");
         client.call("ai-get", "what", "subscription", "name", name);
         publishPrompt(name, "1.0.1");
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> client.hasLogged("the prompt is now 1.0.1"));
+        await().until(() -> client.hasLogged("the prompt is now 1.0.1"));
     }
 
     private void publishPrompt(String name, String version) {

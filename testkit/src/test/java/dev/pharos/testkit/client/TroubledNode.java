@@ -83,12 +83,12 @@ final class TroubledNode implements AutoCloseable {
                         .until(
                                 () ->
                                         curl().send(
-                                                                "GET",
-                                                                "/v1/ns/instance/list",
-                                                                "serviceName",
-                                                                "none")
-                                                        .statusCode()
-                                                == 200);
+                                                        "GET",
+                                                        "/v1/ns/instance/list",
+                                                        "serviceName",
+                                                        "none")
+                                                .statusCode(),
+                                seen -> seen == 200);
             }
             case NO_DATABASE -> database.kill();
             case CATCHING_UP -> restartAlone(() -> Folders.emptied(node.folder().resolve("data")));
@@ -96,7 +96,9 @@ final class TroubledNode implements AutoCloseable {
         }
         if (trouble != Trouble.OVERLOADED) {
             await("a refused write")
-                    .until(() -> curl().tryPublish("g", "probe", "x").statusCode() == 503);
+                    .until(
+                            () -> curl().tryPublish("g", "probe", "x").statusCode(),
+                            seen -> seen == 503);
         }
     }
 
@@ -126,7 +128,7 @@ final class TroubledNode implements AutoCloseable {
         cluster.nodes().forEach(NodeProcess::kill);
         whileDown.run();
         node.restart();
-        await("the return of the gRPC clients").until(() -> connections() >= before);
+        await("the return of the gRPC clients").until(() -> connections(), seen -> seen >= before);
     }
 
     private double connections() {

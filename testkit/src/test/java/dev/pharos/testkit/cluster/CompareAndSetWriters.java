@@ -52,7 +52,9 @@ public final class CompareAndSetWriters implements AutoCloseable {
         for (String key : keys) {
             checkers.put(key, new LinearizabilityChecker(key, FIRST));
             await().ignoreExceptionsInstanceOf(IOException.class)
-                    .until(() -> send(publish(nodes.getFirst(), key, FIRST)).statusCode() == 200);
+                    .until(
+                            () -> send(publish(nodes.getFirst(), key, FIRST)).statusCode(),
+                            seen -> seen == 200);
         }
         for (int i = 0; i < callers; i++) {
             int caller = i;

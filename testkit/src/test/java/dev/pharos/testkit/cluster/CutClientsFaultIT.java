@@ -187,7 +187,9 @@ final class CutClientsFaultIT {
         try (Curl curl = new Curl(node.address())) {
             await(node.address() + " shows " + wanted)
                     .atMost(within)
-                    .until(() -> InstanceMonitor.healthy(curl.instances(service)).equals(wanted));
+                    .until(
+                            () -> InstanceMonitor.healthy(curl.instances(service)),
+                            observed -> observed.equals(wanted));
         }
     }
 

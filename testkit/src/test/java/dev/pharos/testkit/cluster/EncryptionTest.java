@@ -71,7 +71,7 @@ final class EncryptionTest {
 
             String firstKey = Files.readString(keys);
             Files.writeString(keys, KeyFile.newKey() + "\n");
-            await().until(() -> curl.tryRead("g", "cipher-a").statusCode() == 503);
+            await().until(() -> curl.tryRead("g", "cipher-a").statusCode(), seen -> seen == 503);
             assertRefusesWithoutItsKey(curl, request);
             assertThat(Cli.run("status", "--server", node.address()).text())
                     .containsPattern("/nacos +degraded ");
@@ -114,7 +114,9 @@ final class EncryptionTest {
                 String request = fill(curl);
                 assertThat(tablesWithSecret(database)).contains("his_config_info", "pharos_change");
                 Path copy = node.folder().resolve("data/configurations");
-                await().until(() -> Files.readString(copy, ISO_8859_1).contains("no secret"));
+                await().until(
+                                () -> Files.readString(copy, ISO_8859_1),
+                                seen -> seen.contains("no secret"));
                 byte[] inClear = Files.readAllBytes(copy);
 
                 convert(curl, "PUT");
@@ -143,11 +145,11 @@ final class EncryptionTest {
                 await().until(
                                 () ->
                                         Json.parse(curl.ask("GET", ENCRYPTION))
-                                                        .object("data")
-                                                        .orElseThrow()
-                                                        .texts("keys")
-                                                        .size()
-                                                == 2);
+                                                .object("data")
+                                                .orElseThrow()
+                                                .texts("keys")
+                                                .size(),
+                                seen -> seen == 2);
                 var status = Cli.run("encryption", "status", "--server", node.address());
                 assertThat(status.text()).contains("NOT all", "cipher-new", "the newer key");
                 assertThat(status.status()).isOne();
@@ -189,16 +191,11 @@ final class EncryptionTest {
             for (Path file : keys) {
                 Files.writeString(file, shared, StandardOpenOption.APPEND);
             }
-            await().until(() -> curl.send("PUT", ENCRYPTION).statusCode() == 200);
+            await().until(() -> curl.send("PUT", ENCRYPTION).statusCode(), seen -> seen == 200);
             leader.kill();
             await().until(
-                            () ->
-                                    curl.send("GET", ENCRYPTION)
-                                            .body()
-                                            .contains(
-                                                    "\"waitingFor\":[\""
-                                                            + leader.address()
-                                                            + "\"]"));
+                            () -> curl.send("GET", ENCRYPTION).body(),
+                            seen -> seen.contains("\"waitingFor\":[\"" + leader.address() + "\"]"));
             leader.restart();
             awaitDone(curl);
             for (NodeProcess node : cluster.nodes()) {

@@ -53,9 +53,11 @@ final class FrozenNodeFaultIT {
             assertThat(curl.instances("frozen")).doesNotContain("20.18.7.11");
 
             await().during(WATCHED)
-                    .until(() -> curl.healthyInstances("frozen").contains("20.18.7.10"));
+                    .until(
+                            () -> curl.healthyInstances("frozen"),
+                            seen -> seen.contains("20.18.7.10"));
             assertThat(node.output()).contains("was paused for");
-            await().until(() -> beat(curl, "20.18.7.11").contains("10200"));
+            await().until(() -> beat(curl, "20.18.7.11"), seen -> seen.contains("10200"));
             assertThat(curl.instances("frozen")).contains("20.18.7.11");
         }
     }

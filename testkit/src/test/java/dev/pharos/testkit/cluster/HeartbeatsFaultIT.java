@@ -188,7 +188,9 @@ final class HeartbeatsFaultIT {
 
     private static void awaitAll(NodeProcess node, String service, Set<String> all) {
         try (Curl curl = new Curl(node.address())) {
-            await().until(() -> InstanceMonitor.healthy(curl.instances(service)).equals(all));
+            await().until(
+                            () -> InstanceMonitor.healthy(curl.instances(service)),
+                            seen -> seen.equals(all));
         }
     }
 }

@@ -44,7 +44,9 @@ final class MembershipFaultIT {
             launch(node, 0, 1, 2);
         }
         nodes.forEach(NodeProcess::awaitReady);
-        await().until(() -> send(0, "POST", "/v1/cs/configs", CONFIG).statusCode() == 200);
+        await().until(
+                        () -> send(0, "POST", "/v1/cs/configs", CONFIG).statusCode(),
+                        observed -> observed == 200);
         awaitServing(0, 1, 2);
 
         movesTheLeadFromAnyNode();
@@ -83,10 +85,8 @@ final class MembershipFaultIT {
             subscriber.expectInstances("moves", seen -> seen.size() == 1);
             send(1, "GET", "/v2/core/loader/reloadCurrent", "count", "0");
             await().until(
-                            () ->
-                                    send(0, "GET", "/v2/core/loader/current")
-                                            .body()
-                                            .contains("connectionId"));
+                            () -> send(0, "GET", "/v2/core/loader/current").body(),
+                            observed -> observed.contains("connectionId"));
 
             replacesTheLeader();
             assertThat(subscriber.drainInstances("moves")).noneMatch(List::isEmpty);
@@ -111,15 +111,13 @@ final class MembershipFaultIT {
                         + " stays a member, because its replacement "
                         + address(3)
                         + " has not joined";
-        await().until(() -> nodes.getFirst().output().contains(waits));
+        await().until(() -> nodes.getFirst().output(), observed -> observed.contains(waits));
         launch(3, 1, 2, 3).awaitReady();
         awaitServing(3);
         awaitRemoved(0);
         await().until(
-                        () ->
-                                !send(0, "GET", "/v2/core/loader/current")
-                                        .body()
-                                        .contains("connectionId"));
+                        () -> send(0, "GET", "/v2/core/loader/current").body(),
+                        observed -> !observed.contains("connectionId"));
         nodes.getFirst().kill();
         nodes.getFirst().restart();
         assertRemoved(0);
@@ -139,10 +137,8 @@ final class MembershipFaultIT {
         for (int node = 1; node < 4; node++) {
             int asked = node;
             await().until(
-                            () ->
-                                    !send(asked, "GET", "/v1/ns/raft/state")
-                                            .body()
-                                            .contains(address(0)));
+                            () -> send(asked, "GET", "/v1/ns/raft/state").body(),
+                            observed -> !observed.contains(address(0)));
         }
         nodes.getFirst().restart();
         awaitRemoved(0);
@@ -165,11 +161,13 @@ final class MembershipFaultIT {
         assertThat(refused.text()).contains("no other node can serve");
 
         nodes.get(2).stop();
-        await().until(() -> send(1, "GET", READINESS).statusCode() == 200);
+        await().until(() -> send(1, "GET", READINESS).statusCode(), observed -> observed == 200);
     }
 
     private void awaitRemoved(int node) {
-        await().until(() -> send(node, "GET", READINESS).body().contains("was removed"));
+        await().until(
+                        () -> send(node, "GET", READINESS).body(),
+                        observed -> observed.contains("was removed"));
         assertRemoved(node);
     }
 
@@ -190,7 +188,7 @@ final class MembershipFaultIT {
                         });
         assertThat(send(node, "GET", "/actuator/health").body()).contains(cause);
         assertThat(pharos(node, "status").text()).contains("not ready", cause);
-        await().until(() -> nodes.get(node).output().contains(cause));
+        await().until(() -> nodes.get(node).output(), observed -> observed.contains(cause));
     }
 
     private void awaitServing(int... all) {

@@ -25,14 +25,14 @@ final class NoMajorityFaultIT {
                     await().until(
                                     () ->
                                             curl.send("POST", "/v1/ns/instance", instance)
-                                                            .statusCode()
-                                                    == 200);
+                                                    .statusCode(),
+                                    seen -> seen == 200);
                     cluster.nodes().stream()
                             .filter(one -> !one.equals(survivor))
                             .forEach(NodeProcess::kill);
                 }
                 // A leader would have found the provider dead within these 20 seconds.
-                await().until(() -> secondsWithoutLeader(curl) >= 20);
+                await().until(() -> secondsWithoutLeader(curl), seen -> seen >= 20);
 
                 assertThat(curl.healthyInstances("db")).contains(port);
                 assertThat(Cli.run("service", "list", "--server", survivor.address()).text())

@@ -123,7 +123,7 @@ final class ServiceHistoryFaultIT {
             NodeProcess follower = cluster.follower();
             // Nothing listens at port 1.
             change(follower, "POST", service, "port", "1", "ephemeral", "false");
-            await().until(() -> history(leader, service).contains("UNHEALTHY"));
+            await().until(() -> history(leader, service), seen -> seen.contains("UNHEALTHY"));
             if (before.role().equals("LEADER") && ownRole(leader).equals(before)) {
                 return new FailedCheck(service, leader, follower);
             }
@@ -144,7 +144,9 @@ final class ServiceHistoryFaultIT {
                                     Stream.of("serviceName", service, "ip", "127.0.0.1"),
                                     Stream.of(more))
                             .toArray(String[]::new);
-            await().until(() -> curl.send(method, INSTANCE, parameters).body().equals("ok"));
+            await().until(
+                            () -> curl.send(method, INSTANCE, parameters).body(),
+                            seen -> seen.equals("ok"));
         }
     }
 

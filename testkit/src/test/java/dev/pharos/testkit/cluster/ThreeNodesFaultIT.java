@@ -114,7 +114,8 @@ final class ThreeNodesFaultIT {
 
     private static void awaitProgress(CompareAndSetWriters writers, String after) {
         int before = writers.done();
-        Awaitility.await("writes go on after " + after).until(() -> writers.done() > before + KEYS);
+        Awaitility.await("writes go on after " + after)
+                .until(() -> writers.done(), observed -> observed > before + KEYS);
     }
 
     /** Checks that the history is linearizable, and that listeners saw the values in its order. */

@@ -67,21 +67,22 @@ final class WebhookFaultIT {
                 };
                 follower.ask("POST", "/v1/ns/instance", instance);
                 follower.publish("g", "queued", "c");
-                await().until(() -> follower.ask("GET", WEBHOOKS).contains("status 503"));
                 await().until(
-                                () ->
-                                        count(
-                                                        follower.send("GET", WEBHOOKS).body(),
-                                                        "\"waiting\":2")
-                                                == 1);
+                                () -> follower.ask("GET", WEBHOOKS),
+                                seen -> seen.contains("status 503"));
+                await().until(
+                                () -> count(follower.send("GET", WEBHOOKS).body(), "\"waiting\":2"),
+                                seen -> seen == 1);
                 follower.publish("g", "last", "c");
                 follower.ask("DELETE", "/v1/ns/instance", instance);
                 leader.kill();
                 isUp = true;
                 await().until(() -> count("\"last\"") > 0 && count("entry-refused") > 0);
-                await().until(() -> count("service.down") > 0);
+                await().until(() -> count("service.down"), seen -> seen > 0);
                 cluster.awaitLeader();
-                await().until(() -> follower.ask("GET", WEBHOOKS).contains("\"waiting\":0"));
+                await().until(
+                                () -> follower.ask("GET", WEBHOOKS),
+                                seen -> seen.contains("\"waiting\":0"));
                 assertThat(
                                 List.of(
                                         count("\"queued\""),
@@ -92,7 +93,7 @@ final class WebhookFaultIT {
                         .containsOnly(1);
             }
             cluster.awaitLeader().kill();
-            await().until(() -> count("no-majority") > 0);
+            await().until(() -> count("no-majority"), seen -> seen > 0);
             assertThat(accepted.toString() + cluster.nodes().getFirst().output())
                     .doesNotContain("t0ken");
         }
@@ -119,7 +120,7 @@ final class WebhookFaultIT {
                 node.restart();
                 await().until(() -> count("\"formal\"") > 0 && count("tag_blue") > 0);
                 node.curl().remove("g", "gray", "tag", "blue");
-                await().until(() -> count("gray.removed") > 0);
+                await().until(() -> count("gray.removed"), seen -> seen > 0);
                 assertThat(List.of(count("earlier"), count("\"formal\""), count("tag_blue")))
                         .containsExactly(0, 1, 2);
             }
@@ -148,8 +149,7 @@ final class WebhookFaultIT {
     private void add(Curl node) {
         String url = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/t0ken";
         await().until(
-                        () ->
-                                node.send("POST", WEBHOOKS, "name", "hook", "url", url).statusCode()
-                                        == 200);
+                        () -> node.send("POST", WEBHOOKS, "name", "hook", "url", url).statusCode(),
+                        seen -> seen == 200);
     }
 }

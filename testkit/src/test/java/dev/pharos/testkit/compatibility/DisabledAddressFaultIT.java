@@ -86,13 +86,13 @@ final class DisabledAddressFaultIT {
         await().until(
                         () ->
                                 node.curl()
-                                                .send(
-                                                        "GET",
-                                                        "/v1/ns/service",
-                                                        "serviceName",
-                                                        services.getLast())
-                                                .statusCode()
-                                        != 200);
+                                        .send(
+                                                "GET",
+                                                "/v1/ns/service",
+                                                "serviceName",
+                                                services.getLast())
+                                        .statusCode(),
+                        seen -> seen != 200);
         services.forEach(service -> send(node, "POST", INSTANCE, service));
     }
 

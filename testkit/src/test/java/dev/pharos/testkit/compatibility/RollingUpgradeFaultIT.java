@@ -95,7 +95,9 @@ final class RollingUpgradeFaultIT {
                                 () -> second.restartWith(ServerBuild.current()),
                                 Thread::startVirtualThread);
                 Awaitility.await("the node names the outage")
-                        .until(() -> second.output().substring(before).contains("unreachable"));
+                        .until(
+                                () -> second.output().substring(before),
+                                seen -> seen.contains("unreachable"));
                 server.restart();
                 starting.join();
                 assertNodesWorkTogether(cluster, 1);
@@ -215,10 +217,8 @@ final class RollingUpgradeFaultIT {
             String[] form = {"accessToken", token, "namespaceId", "public"};
             Awaitility.await(path)
                     .until(
-                            () ->
-                                    curl.send("PUT", path, form)
-                                            .body()
-                                            .contains("runs an earlier release"));
+                            () -> curl.send("PUT", path, form).body(),
+                            seen -> seen.contains("runs an earlier release"));
             assertThat(
                             curl.ask(
                                     "PUT",
@@ -265,8 +265,8 @@ final class RollingUpgradeFaultIT {
                                                     "a",
                                                     "password",
                                                     "b")
-                                            .body()
-                                            .contains(expected));
+                                            .body(),
+                            seen -> seen.contains(expected));
         }
     }
 

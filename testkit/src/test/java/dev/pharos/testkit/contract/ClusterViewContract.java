@@ -82,7 +82,7 @@ final class ClusterViewContract {
             views.add(members.start(place));
         }
         if (kind == Kind.FORMING) {
-            await().until(() -> lives(views.getFirst()) == 2);
+            await().until(() -> lives(views.getFirst()), seen -> seen == 2);
             return views.getFirst();
         }
         await().until(() -> views.stream().allMatch(each -> isWhole(each.now())));
@@ -95,8 +95,8 @@ final class ClusterViewContract {
         }
         members.stop(2);
         members.stop(1);
-        await().until(() -> lives(views.getFirst()) == 1);
-        await().until(() -> views.getFirst().now().leader().isEmpty());
+        await().until(() -> lives(views.getFirst()), seen -> seen == 1);
+        await().until(() -> views.getFirst().now().leader(), seen -> seen.isEmpty());
         return views.getFirst();
     }
 

@@ -123,7 +123,7 @@ final class CommandLogContract {
     void answersWithTheOutcomeOfTheStateMachine() throws Exception {
         commits.hold();
         CompletableFuture<ConfigOutcome> reply = log.append(remove(0, 0)).toCompletableFuture();
-        await().until(() -> commits.held().size() == 1);
+        await().until(() -> commits.held().size(), seen -> seen == 1);
         assertThat(reply).isNotDone();
         ConfigOutcome refused =
                 new ConfigOutcome.Refused(new Fault.NotFound(Phrase.of("config"), "a"));
@@ -135,7 +135,7 @@ final class CommandLogContract {
     void failsTheAppendWhenTheStateMachineFails() {
         commits.hold();
         CompletableFuture<ConfigOutcome> reply = log.append(remove(0, 0)).toCompletableFuture();
-        await().until(() -> commits.held().size() == 1);
+        await().until(() -> commits.held().size(), seen -> seen == 1);
         Fault busy = new Fault.Busy(Phrase.of("config"), 1);
         commits.held().getFirst().completeExceptionally(new FaultException(busy));
         assertThatThrownBy(() -> answer(reply))
@@ -150,7 +150,7 @@ final class CommandLogContract {
         commits.hold();
         var _ = log.append(remove(0, 0));
         var _ = log.append(remove(0, 1));
-        await().until(() -> commits.held().size() == 2);
+        await().until(() -> commits.held().size(), seen -> seen == 2);
         CompletableFuture<Void> barrier = log.barrier().toCompletableFuture();
         // One more round through the log ensures that the barrier has been evaluated.
         answer(log.append(new RemoveService(new ServiceName(Namespace.PUBLIC, "g", "s"))));

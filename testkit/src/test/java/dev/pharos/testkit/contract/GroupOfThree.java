@@ -72,7 +72,7 @@ public final class GroupOfThree implements CommandLog {
      */
     private void form(Node founder) throws IOException {
         founder.log.group().bootstrap();
-        await().until(() -> founder.status().orElseThrow().role() == RaftRole.LEADER);
+        await().until(() -> founder.status().orElseThrow().role(), seen -> seen == RaftRole.LEADER);
         for (Node other : nodes) {
             if (!other.id.equals(founder.id)) {
                 other.log.group().join();

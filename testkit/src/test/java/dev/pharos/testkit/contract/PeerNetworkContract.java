@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class PeerNetworkContract {
     private static final NodeId ONE = new NodeId("one");
     private static final NodeId TWO = new NodeId("two");
-    private static final Duration ANSWER = Duration.ofMinutes(5);
+    private static final Duration ANSWER = Duration.ofMinutes(1);
     private static final int MESSAGES = 1000;
 
     enum Kind {

@@ -17,7 +17,7 @@ import org.awaitility.Awaitility;
 
 /** Nodes that connect to each other over a network without faults. */
 sealed interface PeerNetworkFixture extends AutoCloseable {
-    Duration TIMEOUT = Duration.ofMinutes(5);
+    Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** Starts a process of a node, at the same address as before if it has run already. */
     PeerNetwork start(NodeId node);

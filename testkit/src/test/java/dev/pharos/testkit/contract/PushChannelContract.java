@@ -153,7 +153,7 @@ final class PushChannelContract {
         assertThat(channel.offer(client.notice(1, counting(first)))).isTrue();
         await().untilAsserted(() -> assertThat(client.received()).contains(1));
         if (client.staysSubscribed()) {
-            await().until(() -> first.get() == 1);
+            await().until(() -> first.get(), seen -> seen == 1);
             client.acknowledges(false);
             assertThat(channel.offer(client.notice(2, counting(second)))).isTrue();
             await().untilAsserted(() -> assertThat(client.received()).contains(2));

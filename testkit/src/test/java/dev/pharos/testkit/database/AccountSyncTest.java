@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource(DatabaseKind.OF_THIS_RUN)
 @SuppressWarnings("NullAway.Init") // JUnit sets the fields for each database.
 final class AccountSyncTest {
-    private static final Duration SOON = Duration.ofMinutes(5);
     private static final PasswordHasher HASHER = new PasswordHasher();
     private static DatabaseServer server;
 
@@ -76,10 +75,7 @@ final class AccountSyncTest {
 
     /** Polls seldom, since each comparison of a password keeps a processor busy. */
     private static ConditionFactory awaitPassword(String alias) {
-        return await(alias)
-                .atMost(SOON)
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofSeconds(1));
+        return await(alias).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1));
     }
 
     private static int statusOfWrite(Curl curl, String tenant, String token) {
@@ -87,7 +83,8 @@ final class AccountSyncTest {
     }
 
     private static String token(Curl curl, String user, String password) {
-        awaitPassword(user).until(() -> login(curl, user, password).statusCode() == 200);
+        awaitPassword(user)
+                .until(() -> login(curl, user, password).statusCode(), seen -> seen == 200);
         return login(curl, user, password)
                 .body()
                 .replaceFirst(".*\"accessToken\":\"([^\"]*)\".*", "$1");
@@ -109,7 +106,7 @@ final class AccountSyncTest {
                 Curl curl = new Curl(node.address())) {
             String ann = token(curl, "ann", "of ann");
             String bob = token(curl, "bob", "of bob");
-            await("permission").atMost(SOON).until(() -> statusOfWrite(curl, "dev", bob) == 200);
+            await("permission").until(() -> statusOfWrite(curl, "dev", bob), seen -> seen == 200);
             assertThat(statusOfWrite(curl, "prod", bob)).isEqualTo(403);
             assertThat(statusOfWrite(curl, "prod", ann)).isEqualTo(200);
             assertThat(login(curl, "(operator)", "x").statusCode()).isEqualTo(403);
@@ -158,8 +155,9 @@ final class AccountSyncTest {
                 "role", "dev", "resource", "dev:*:*", "action", "rw", "accessToken", ann
             };
             curl.ask("POST", "/v1/auth/permissions", permission);
-            await().atMost(SOON)
-                    .until(() -> rows("SELECT * FROM permissions").toString().contains("dev:*:*"));
+            await().until(
+                            () -> rows("SELECT * FROM permissions").toString(),
+                            seen -> seen.contains("dev:*:*"));
             assertThat(rows("SELECT * FROM roles ORDER BY role").toString())
                     .isEqualTo("[[ann, ROLE_ADMIN], [bob, dev]]");
             curl.ask("DELETE", users, "username", "eve", "accessToken", ann);
@@ -196,11 +194,12 @@ final class AccountSyncTest {
                             + " INSERT INTO permissions VALUES ('ops', 'ops:*:*', 'w')");
             String added = token(curl, "new", "of new");
             token(curl, "bob", "changed");
-            await("permission").atMost(SOON).until(() -> statusOfWrite(curl, "ops", added) == 200);
+            await("permission").until(() -> statusOfWrite(curl, "ops", added), seen -> seen == 200);
             assertThat(login(curl, "eve", "of eve").statusCode()).isEqualTo(403);
 
             server.run("nacos", "DELETE FROM users; DELETE FROM roles");
-            await("written again").atMost(SOON).until(() -> !rows("SELECT * FROM users").isEmpty());
+            await("written again")
+                    .until(() -> rows("SELECT * FROM users"), seen -> !seen.isEmpty());
             token(curl, "ann", "of ann");
         }
     }
@@ -222,8 +221,9 @@ final class AccountSyncTest {
             assertThat(curl.ask("GET", "/actuator/health"))
                     .contains("default-password", "pharos user reset nacos");
             await("another administrator")
-                    .atMost(SOON)
-                    .until(() -> node.output().contains("administrator: user nacos; "));
+                    .until(
+                            () -> node.output(),
+                            seen -> seen.contains("administrator: user nacos; "));
             assertThat(HASHER.matches("nacos", hash("nacos"))).isTrue();
 
             String chosen = settle(node, curl, "pharos user reset nacos");
@@ -239,16 +239,14 @@ final class AccountSyncTest {
      */
     private static String settle(NodeProcess node, Curl curl, String command) {
         await(command)
-                .atMost(SOON)
-                .until(() -> curl.ask("GET", "/actuator/health").contains(command));
+                .until(() -> curl.ask("GET", "/actuator/health"), seen -> seen.contains(command));
         List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
         words.removeFirst();
         words.addAll(List.of("--data", node.folder().resolve("data").toString()));
         Cli.Result result = Cli.run(words.toArray(String[]::new));
         assertThat(result.status()).as(result.text()).isZero();
         await("settled")
-                .atMost(SOON)
-                .until(() -> !curl.ask("GET", "/actuator/health").contains(command));
+                .until(() -> curl.ask("GET", "/actuator/health"), seen -> !seen.contains(command));
         return result.text().substring(result.text().lastIndexOf(' ') + 1);
     }
 
@@ -260,7 +258,7 @@ final class AccountSyncTest {
                 Curl curl = new Curl(node.address())) {
             token(curl, "nacos", "own");
             token(curl, "admin", settle(node, curl, "pharos user add admin --admin"));
-            await("in the table").atMost(SOON).until(() -> !rows("SELECT * FROM roles").isEmpty());
+            await("in the table").until(() -> rows("SELECT * FROM roles"), seen -> !seen.isEmpty());
             assertThat(rows("SELECT * FROM roles").toString()).isEqualTo("[[admin, ROLE_ADMIN]]");
             assertThat(hash("nacos")).isEqualTo(own);
             token(curl, "nacos", "own");

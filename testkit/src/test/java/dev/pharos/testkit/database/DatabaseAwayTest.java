@@ -46,7 +46,7 @@ final class DatabaseAwayTest {
     private static final Duration BACK = Duration.ofSeconds(5);
 
     /** Time by which a busy machine may exceed the other two. */
-    private static final Duration BUSY = Duration.ofMinutes(5);
+    private static final Duration BUSY = Duration.ofMinutes(1);
 
     private DatabaseServer server;
 
@@ -135,12 +135,10 @@ final class DatabaseAwayTest {
             node.run(publication("a", "one"));
             server.readOnly(true);
             await().until(
-                            () ->
-                                    refusal(node)
-                                            .message()
-                                            .contains(kind.choose("--read-only", "read-only")));
+                            () -> refusal(node).message(),
+                            seen -> seen.contains(kind.choose("--read-only", "read-only")));
             assertThat(node.text("a")).isEqualTo("one");
-            await().until(() -> other.log().refusal().isPresent());
+            await().until(() -> other.log().refusal(), seen -> seen.isPresent());
             server.readOnly(false);
             awaitBack(node, "two");
             other.awaitText("a", "two");
@@ -167,10 +165,8 @@ final class DatabaseAwayTest {
             node.run(publication("a", "one"));
             server.readOnly(true);
             await().until(
-                            () ->
-                                    refusal(node)
-                                            .message()
-                                            .contains(kind.choose("--read-only", "read-only")));
+                            () -> refusal(node).message(),
+                            seen -> seen.contains(kind.choose("--read-only", "read-only")));
             assertThat(node.text("a")).isEqualTo("one");
             assertThat(server.rows("nacos", "SELECT content FROM config_info"))
                     .containsExactly(List.of("one"));
@@ -185,7 +181,9 @@ final class DatabaseAwayTest {
             node.run(publication("a", "one"));
             server.kill();
             assertThat(refusal(node)).isInstanceOf(Fault.Unavailable.class);
-            await().until(() -> refusal(node).message().contains("Connection refused"));
+            await().until(
+                            () -> refusal(node).message(),
+                            seen -> seen.contains("Connection refused"));
             assertThat(node.text("a")).isEqualTo("one");
             server.restart();
             awaitBack(node, "two");
@@ -245,7 +243,7 @@ final class DatabaseAwayTest {
             member.publish("a", "one");
             server.kill();
 
-            await().until(() -> cutOff.log().incompleteReason().isPresent());
+            await().until(() -> cutOff.log().incompleteReason(), seen -> seen.isPresent());
             await().until(
                             () ->
                                     !member.log().freshness().isCurrent()
@@ -264,9 +262,11 @@ final class DatabaseAwayTest {
                             StorageNode.settings(
                                     DatabaseServer.USER, master, server.url("missing")))) {
                 joinWithoutHints(member);
-                await().during(BACK).until(() -> member.log().incompleteReason().isEmpty());
+                await().during(BACK)
+                        .until(() -> member.log().incompleteReason(), seen -> seen.isEmpty());
                 proxy.delayAnswers(BUSY);
-                await().during(BACK).until(() -> member.log().incompleteReason().isPresent());
+                await().during(BACK)
+                        .until(() -> member.log().incompleteReason(), seen -> seen.isPresent());
             }
         }
     }
@@ -280,10 +280,10 @@ final class DatabaseAwayTest {
             String large = "x".repeat(4 << 20);
             proxy.limitRate(50_000);
             writer.publish("a", large);
-            await().until(() -> member.log().incompleteReason().isPresent());
+            await().until(() -> member.log().incompleteReason(), seen -> seen.isPresent());
 
             proxy.limitRate(Integer.MAX_VALUE);
-            await().until(() -> member.log().incompleteReason().isEmpty());
+            await().until(() -> member.log().incompleteReason(), seen -> seen.isEmpty());
             assertThat(member.text("a")).hasSameSizeAs(large);
         }
     }
@@ -297,7 +297,7 @@ final class DatabaseAwayTest {
             other.setAutoCommit(false);
             statement.executeQuery("SELECT revision FROM pharos_state WHERE id = 1 FOR UPDATE");
             String reason = kind.choose("Lock wait timeout exceeded", "lock timeout");
-            await().until(() -> refusal(node).message().contains(reason));
+            await().until(() -> refusal(node).message(), seen -> seen.contains(reason));
             assertThat(node.text("a")).isEqualTo("one");
             other.rollback();
             awaitBack(node, "two");
@@ -343,7 +343,7 @@ final class DatabaseAwayTest {
                         false);
         try (StorageNode node = StorageNode.start(wrong)) {
             String reason = kind.choose("Access denied for user", "password authentication failed");
-            await().until(() -> refusal(node).message().contains(reason));
+            await().until(() -> refusal(node).message(), seen -> seen.contains(reason));
             assertThatThrownBy(node.configs()::requireCaughtUp).hasMessageContaining(reason);
             server.run("ALTER USER operator " + kind.choose("IDENTIFIED BY 'no'", "PASSWORD 'no'"));
             awaitBack(node, "one");
@@ -440,15 +440,15 @@ final class DatabaseAwayTest {
                             .toList();
             for (int kill = 1; kill <= 3; kill++) {
                 int before = done.get();
-                await().until(() -> done.get() > before + 5);
+                await().until(() -> done.get(), seen -> seen > before + 5);
                 server.kill();
                 server.restart();
             }
             int before = done.get();
-            await().until(() -> done.get() > before + 5);
+            await().until(() -> done.get(), seen -> seen > before + 5);
             ending.set(true);
             for (CompletableFuture<Void> writer : writers) {
-                writer.get(5, TimeUnit.MINUTES);
+                writer.get(1, TimeUnit.MINUTES);
             }
             String sum =
                     server.rows("nacos", "SELECT content FROM config_info").getFirst().getFirst();

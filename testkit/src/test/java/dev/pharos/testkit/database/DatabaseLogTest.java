@@ -326,7 +326,7 @@ final class DatabaseLogTest {
                 assertThat(two.configs().history(key("a"))).hasSize(2);
                 long now = System.currentTimeMillis();
                 one.run(new ConfigCommand.PurgeHistory(now - 3_600_000, 100, now));
-                await().until(() -> two.configs().history(key("a")).size() == 1);
+                await().until(() -> two.configs().history(key("a")).size(), seen -> seen == 1);
                 await().until(() -> count("his_config_info") == 1 && count("pharos_change") == 1);
                 one.run(publication("a", "third"));
                 two.awaitText("a", "third");

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource(DatabaseKind.OF_THIS_RUN)
 final class DatabaseLossTest {
-    private static final Duration SOON = Duration.ofMinutes(5);
 
     @TempDir private Path folder;
     private DatabaseServer server;
@@ -69,8 +67,9 @@ final class DatabaseLossTest {
                         assertThat(first.curl().tryPublish("g", "a", "collides").statusCode())
                                 .isEqualTo(503);
                     } else if (step.startsWith("DROP TABLE IF EXISTS pharos_state")) {
-                        await().atMost(SOON)
-                                .until(() -> health(first).contains("database-replaced"));
+                        await().until(
+                                        () -> health(first),
+                                        seen -> seen.contains("database-replaced"));
                     } else if (step.startsWith("CREATE TABLE pharos_state")) {
                         assertThat(first.curl().tryPublish("g", "c", "c").statusCode())
                                 .isEqualTo(503);
@@ -95,8 +94,7 @@ final class DatabaseLossTest {
 
         for (NodeProcess node : List.of(first, second)) {
             awaitContent(node, "a", "old");
-            await().atMost(SOON)
-                    .until(
+            await().until(
                             () ->
                                     health(node).contains("changes-lost")
                                             && !health(node).contains("database-replaced"));
@@ -141,7 +139,7 @@ final class DatabaseLossTest {
                                 .status())
                 .isZero();
         String ann = "SELECT 1 FROM users WHERE username = 'ann'";
-        await().atMost(SOON).until(() -> !server.rows("nacos", ann).isEmpty());
+        await().until(() -> server.rows("nacos", ann), seen -> !seen.isEmpty());
         awaitContent(second, "b", "last");
         String columns =
                 "SELECT data_id, content, type, c_desc, gmt_create, gmt_modified FROM config_info"
@@ -157,15 +155,11 @@ final class DatabaseLossTest {
                         + " 'ROLE_ADMIN')");
         second.restart();
         for (NodeProcess node : List.of(first, second)) {
-            await().atMost(SOON).until(() -> health(node).contains("database-replaced"));
+            await().until(() -> health(node), seen -> seen.contains("database-replaced"));
             assertThat(node.curl().tryRead("g", "a").body()).isEqualTo("only copy");
-            await().atMost(SOON)
-                    .until(
-                            () ->
-                                    node.curl()
-                                            .tryPublish("g", "c", "c")
-                                            .body()
-                                            .contains("pharos database write-back"));
+            await().until(
+                            () -> node.curl().tryPublish("g", "c", "c").body(),
+                            seen -> seen.contains("pharos database write-back"));
         }
         assertThat(server.tables("nacos")).noneMatch(table -> table.startsWith("pharos"));
 
@@ -178,7 +172,7 @@ final class DatabaseLossTest {
                                         + " FROM config_info_gray UNION SELECT tenant_id FROM"
                                         + " tenant_info"))
                 .containsExactlyInAnyOrder(List.of("shop"), List.of("gray"), List.of("dev"));
-        await().atMost(SOON).until(() -> !server.rows("nacos", ann).isEmpty());
+        await().until(() -> server.rows("nacos", ann), seen -> !seen.isEmpty());
         second.curl().publishUntilAccepted("g", "b", "goes on");
         awaitContent(first, "b", "goes on");
         assertThat(health(first) + health(second)).doesNotContain("database-replaced");
@@ -188,7 +182,7 @@ final class DatabaseLossTest {
         try (NodeProcess fresh =
                 NodeProcess.start(folder.resolve("fresh"), NacosDatabase.flags(server))) {
             fresh.curl().publishUntilAccepted("g", "c", "fresh");
-            await().atMost(SOON).until(() -> health(second).contains("database-replaced"));
+            await().until(() -> health(second), seen -> seen.contains("database-replaced"));
             assertThat(second.curl().tryRead("g", "b").body()).isEqualTo("goes on");
             runAsPrinted(second, "accept-loss");
             awaitContent(first, "c", "fresh");
@@ -209,7 +203,7 @@ final class DatabaseLossTest {
         awaitContent(second, "c11", "content");
         server.run("nacos", "TRUNCATE config_info");
         for (NodeProcess node : List.of(first, second)) {
-            await().atMost(SOON).until(() -> health(node).contains("removals-held"));
+            await().until(() -> health(node), seen -> seen.contains("removals-held"));
             assertThat(node.curl().tryRead("g", "c3").body()).isEqualTo("content");
         }
 
@@ -261,7 +255,7 @@ final class DatabaseLossTest {
                         "RENAME TABLE config_info TO small, large TO config_info",
                         "ALTER TABLE config_info RENAME TO small;"
                                 + " ALTER TABLE large RENAME TO config_info"));
-        await().atMost(SOON).until(() -> health(first).contains("larger heap"));
+        await().until(() -> health(first), seen -> seen.contains("larger heap"));
         assertThat(first.curl().tryRead("g", "a").body()).isEqualTo("served");
         server.run("nacos", "DELETE FROM config_info WHERE data_id <> 'a'");
         assertThat(second.isRunning()).isTrue();
@@ -279,8 +273,7 @@ final class DatabaseLossTest {
     }
 
     private static void awaitContent(NodeProcess node, String dataId, String content) {
-        await().atMost(SOON)
-                .untilAsserted(
+        await().untilAsserted(
                         () ->
                                 assertThat(node.curl().tryRead("g", dataId).body())
                                         .isEqualTo(content));

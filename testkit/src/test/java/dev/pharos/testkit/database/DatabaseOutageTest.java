@@ -28,7 +28,7 @@ final class DatabaseOutageTest {
     private static final Duration BACK = Duration.ofSeconds(5);
 
     /** Time by which a busy machine may exceed the other two. */
-    private static final Duration BUSY = Duration.ofMinutes(5);
+    private static final Duration BUSY = Duration.ofMinutes(1);
 
     private static MariaDb server;
     private static DatabaseProxy proxy;
@@ -63,7 +63,9 @@ final class DatabaseOutageTest {
     private static void assertLimited(String reason) {
         await(reason)
                 .atMost(BACK.plus(BUSY))
-                .until(() -> curl.tryPublish("g", "other", "x").body().contains(reason));
+                .until(
+                        () -> curl.tryPublish("g", "other", "x").body(),
+                        seen -> seen.contains(reason));
         await("a busy machine may delay some")
                 .untilAsserted(() -> assertThat(medianOfRefusals()).isLessThan(REFUSED));
         assertThat(curl.read("g", "a")).isEqualTo("before");
@@ -100,12 +102,14 @@ final class DatabaseOutageTest {
     private static void awaitPublished(String text) {
         await("writes")
                 .atMost(BACK.plus(BUSY))
-                .until(() -> curl.tryPublish("g", "a", text).body().equals("true"));
+                .until(() -> curl.tryPublish("g", "a", text).body(), seen -> seen.equals("true"));
     }
 
     private static void awaitBack() {
         awaitPublished("after");
-        await().until(() -> curl.ask("GET", "/v1/console/health/readiness").equals("OK"));
+        await().until(
+                        () -> curl.ask("GET", "/v1/console/health/readiness"),
+                        seen -> seen.equals("OK"));
         assertThat(curl.read("g", "a")).isEqualTo("after");
     }
 

@@ -7,14 +7,12 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes that others make in the tables of a running node. */
 final class ExternalChangeScannerTest {
-    private static final Duration SOON = Duration.ofMinutes(5);
 
     @TempDir private Path folder;
 
@@ -37,8 +35,7 @@ final class ExternalChangeScannerTest {
                                 ('added', 'g', '', 'by a Nacos',
                                 '826e24bf5d4feb51ae7ff6721b989646')\
                         """);
-                await().atMost(SOON)
-                        .untilAsserted(
+                await().untilAsserted(
                                 () -> {
                                     assertThat(curl.tryRead("g", "edited").body())
                                             .isEqualTo("by hand");
@@ -58,8 +55,7 @@ final class ExternalChangeScannerTest {
                         INSERT INTO tenant_info (kp, tenant_id, tenant_name, gmt_create,
                             gmt_modified) VALUES ('1', 'dev', 'Dev', 1, 1)\
                         """);
-                await().atMost(SOON)
-                        .untilAsserted(
+                await().untilAsserted(
                                 () -> {
                                     assertThat(curl.tryRead("g", "removed").body())
                                             .contains("not exist");

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node with the addresses of a master and of its replica, or with one address for both. */
 final class MasterChangeTest {
-    private static final Duration SOON = Duration.ofMinutes(5);
+    private static final Duration SOON = Duration.ofMinutes(1);
 
     private static final Duration PROMISED = Duration.ofSeconds(10);
 
@@ -49,14 +49,12 @@ final class MasterChangeTest {
                                 + position.get(1)
                                 + "; START SLAVE; SET GLOBAL read_only = 1"));
         await("replica")
-                .atMost(SOON)
                 .until(
                         () ->
-                                !second.rows(
-                                                "",
-                                                "SELECT user FROM mysql.user WHERE user ="
-                                                        + " 'operator'")
-                                        .isEmpty());
+                                second.rows(
+                                        "",
+                                        "SELECT user FROM mysql.user WHERE user =" + " 'operator'"),
+                        seen -> !seen.isEmpty());
     }
 
     /** Returns a statement in the words of the server: MySQL 8.4 has renamed masters and slaves. */
@@ -99,11 +97,9 @@ final class MasterChangeTest {
 
     private void awaitCopied(String text) {
         await("replication")
-                .atMost(SOON)
                 .until(
-                        () ->
-                                second.rows("nacos", "SELECT content FROM config_info")
-                                        .contains(List.of(text)));
+                        () -> second.rows("nacos", "SELECT content FROM config_info"),
+                        seen -> seen.contains(List.of(text)));
     }
 
     @Test
@@ -199,8 +195,8 @@ final class MasterChangeTest {
 
             proxy.switchTo(second.port());
 
-            await().atMost(PROMISED).until(() -> idle.text("a").equals("two"));
-            await().until(() -> idle.log().refusal().isEmpty());
+            await().atMost(PROMISED).until(() -> idle.text("a"), seen -> seen.equals("two"));
+            await().until(() -> idle.log().refusal(), seen -> seen.isEmpty());
         }
     }
 
@@ -213,8 +209,7 @@ final class MasterChangeTest {
             publish(node, "a", "two");
             publish(node, "b", "two");
             first.kill();
-            await().atMost(SOON)
-                    .untilAsserted(
+            await().untilAsserted(
                             () ->
                                     assertThat(node.log().refusal().toString())
                                             .contains("Connection refused", "--read-only"));
@@ -222,14 +217,14 @@ final class MasterChangeTest {
             assertThat(node.findings().now()).isEmpty();
 
             second.run("SET GLOBAL read_only = 0");
-            await().atMost(SOON).until(() -> node.text("a").equals("one"));
-            await().atMost(SOON).until(() -> node.view("b").isEmpty());
-            await().atMost(SOON).until(() -> !node.findings().now().isEmpty());
+            await().until(() -> node.text("a"), seen -> seen.equals("one"));
+            await().until(() -> node.view("b"), seen -> seen.isEmpty());
+            await().until(() -> node.findings().now(), seen -> !seen.isEmpty());
             Finding finding = node.findings().now().getFirst();
             assertThat(finding.name()).isEqualTo("changes-lost");
             assertThat(finding.place()).isEqualTo("revisions 2 to 3");
             assertThat(finding.cause()).doesNotContain("/g/a", "/g/b");
-            await().atMost(SOON).until(() -> node.log().refusal().isEmpty());
+            await().until(() -> node.log().refusal(), seen -> seen.isEmpty());
             publish(node, "a", "three");
         }
     }
@@ -244,12 +239,13 @@ final class MasterChangeTest {
             first.kill();
             assertThat(node.submit(publication("a", "two")).handle((_, failure) -> failure).join())
                     .isNotNull();
-            await().atMost(SOON)
-                    .until(() -> node.log().refusal().toString().contains("--read-only"));
+            await().until(
+                            () -> node.log().refusal().toString(),
+                            seen -> seen.contains("--read-only"));
             assertThat(second.rows("nacos", "SELECT content FROM config_info"))
                     .containsExactly(List.of("one"));
             second.run(promotion);
-            await().atMost(SOON).until(() -> node.log().refusal().isEmpty());
+            await().until(() -> node.log().refusal(), seen -> seen.isEmpty());
             publish(node, "a", "two");
         }
     }
@@ -268,7 +264,7 @@ final class MasterChangeTest {
             }
             first.kill();
             node.awaitText("a", "kept");
-            await().atMost(SOON).until(() -> !node.findings().now().isEmpty());
+            await().until(() -> node.findings().now(), seen -> !seen.isEmpty());
             assertThat(node.findings().now().getFirst().place()).isEqualTo("revision 2");
         }
     }

@@ -134,7 +134,7 @@ final class MemberAgreementFaultIT {
                 assertRefused(last, first, "/staging", "/nacos");
 
                 restart(first, url("staging"));
-                await().until(() -> doctor(first).contains("database-replaced"));
+                await().until(() -> doctor(first), seen -> seen.contains("database-replaced"));
                 first.curl().awaitContent("G", "app", "1");
                 assertStagingIsUntouched();
 
@@ -145,7 +145,7 @@ final class MemberAgreementFaultIT {
                 second.curl().publishUntilAccepted("G", "app", "2");
                 for (NodeProcess node : cluster.nodes()) {
                     node.curl().awaitContent("G", "app", "2");
-                    await().until(() -> !doctor(node).contains("store-"));
+                    await().until(() -> doctor(node), seen -> !seen.contains("store-"));
                 }
             }
         }
@@ -167,7 +167,7 @@ final class MemberAgreementFaultIT {
 
             restart(first, NacosDatabase.flags(server));
             first.curl().awaitContent("G", "app", "1");
-            await().until(() -> doctor(last).contains("store-move-unfinished"));
+            await().until(() -> doctor(last), seen -> seen.contains("store-move-unfinished"));
             assertThatThrownBy(
                             () ->
                                     restart(
@@ -178,12 +178,14 @@ final class MemberAgreementFaultIT {
             assertStagingIsUntouched();
 
             restart(second, url("nacos"));
-            await().until(() -> doctor(second).contains("data folder: " + last.address() + "\n"));
+            await().until(
+                            () -> doctor(second),
+                            seen -> seen.contains("data folder: " + last.address() + "\n"));
             last.curl().publishUntilAccepted("G", "late", "2");
             restart(last, NacosDatabase.flags(server));
             for (NodeProcess node : cluster.nodes()) {
                 node.curl().awaitContent("G", "late", "2");
-                await().until(() -> !doctor(node).contains("store-"));
+                await().until(() -> doctor(node), seen -> !seen.contains("store-"));
             }
         }
     }
@@ -205,13 +207,15 @@ final class MemberAgreementFaultIT {
 
                 restart(odd, url("staging"));
 
-                await().until(() -> doctor(odd).contains("database-replaced"));
+                await().until(() -> doctor(odd), seen -> seen.contains("database-replaced"));
                 cluster.nodes().stream().skip(1).forEach(NodeProcess::kill);
                 try (Curl curl = new Curl(odd.address())) {
                     // Longer than the reports of the killed members count.
                     await().during(Duration.ofSeconds(15))
                             .atMost(Duration.ofSeconds(45))
-                            .until(() -> !curl.tryRead("G", "app").body().contains("of staging"));
+                            .until(
+                                    () -> curl.tryRead("G", "app").body(),
+                                    seen -> !seen.contains("of staging"));
                 }
             }
         }
@@ -245,7 +249,9 @@ final class MemberAgreementFaultIT {
     private static void assertRefused(
             NodeProcess odd, NodeProcess other, String its, String ofCluster) {
         try (Curl curl = new Curl(odd.address())) {
-            await().until(() -> curl.send("GET", READINESS).body().contains("is configured for"));
+            await().until(
+                            () -> curl.send("GET", READINESS).body(),
+                            seen -> seen.contains("is configured for"));
             await().until(() -> curl.isInClusterOf(3));
             String[] app = {"dataId", "app", "group", "G", "content", "wrong"};
             assertThat(

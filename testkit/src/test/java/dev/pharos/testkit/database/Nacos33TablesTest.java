@@ -176,7 +176,7 @@ final class Nacos33TablesTest {
                                                         one.name().equals("rows-left-over")
                                                                 && one.place()
                                                                         .equals("config_info")));
-        await().until(() -> node.view("edited").isEmpty());
+        await().until(() -> node.view("edited"), seen -> seen.isEmpty());
 
         node.findings()
                 .now()

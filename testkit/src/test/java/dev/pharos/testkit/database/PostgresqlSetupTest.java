@@ -103,7 +103,7 @@ final class PostgresqlSetupTest {
         server.run("nacos", statements);
         try (StorageNode node = start("narrow", url)) {
             node.awaitRefusal("GRANT USAGE ON SEQUENCE team.config_info_id_seq TO narrow;");
-            await().until(() -> !node.findings().now().isEmpty());
+            await().until(() -> node.findings().now(), seen -> !seen.isEmpty());
             server.run(
                     "nacos",
                     node.log()
@@ -201,15 +201,15 @@ final class PostgresqlSetupTest {
             await().until(
                             () ->
                                     server.rows(
-                                                    "",
-                                                    "SELECT 1 FROM pg_locks WHERE locktype ="
-                                                            + " 'advisory'")
-                                            .isEmpty());
+                                            "",
+                                            "SELECT 1 FROM pg_locks WHERE locktype ="
+                                                    + " 'advisory'"),
+                            seen -> seen.isEmpty());
         }
     }
 
     private static void awaitCopied(PostgreSql replica, String text) {
-        await().until(() -> replica.rows("nacos", CONTENTS).contains(List.of(text)));
+        await().until(() -> replica.rows("nacos", CONTENTS), seen -> seen.contains(List.of(text)));
     }
 
     @Test
@@ -250,7 +250,9 @@ final class PostgresqlSetupTest {
             node.publish("a", "copied");
             awaitCopied(replica, "copied");
             replica.set("primary_conninfo", "");
-            await().until(() -> replica.rows("", "SELECT 1 FROM pg_stat_wal_receiver").isEmpty());
+            await().until(
+                            () -> replica.rows("", "SELECT 1 FROM pg_stat_wal_receiver"),
+                            seen -> seen.isEmpty());
             node.publish("a", "not copied");
 
             pooler.switchTo(replica);

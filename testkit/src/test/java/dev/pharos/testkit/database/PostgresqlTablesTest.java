@@ -145,7 +145,9 @@ final class PostgresqlTablesTest {
 
             succeed(node, new ConfigCommand.PurgeHistory(now - 3_600_000, 100, now));
 
-            await().until(() -> column("SELECT revision FROM pharos_change").size() == 1);
+            await().until(
+                            () -> column("SELECT revision FROM pharos_change").size(),
+                            seen -> seen == 1);
         }
         try (StorageNode node = node()) {
             assertThat(node.configs().history(key("a")))

@@ -47,7 +47,7 @@ import java.util.stream.Stream;
 
 /** State machines and the log of a node on a database, without anything around them. */
 final class StorageNode implements AutoCloseable {
-    private static final Duration SOON = Duration.ofMinutes(5);
+    private static final Duration SOON = Duration.ofMinutes(1);
 
     private final SystemRuntime runtime =
             new SystemRuntime((_, failure) -> failure.printStackTrace());
@@ -217,7 +217,7 @@ final class StorageNode implements AutoCloseable {
     }
 
     void awaitText(String dataId, String text) {
-        await(dataId).atMost(SOON).until(() -> text(dataId).equals(text));
+        await(dataId).until(() -> text(dataId), seen -> seen.equals(text));
     }
 
     @Override

@@ -65,7 +65,7 @@ final class UncheckedEncodingTest {
                 server.run("nacos", "DELETE FROM config_info WHERE id BETWEEN 3 AND 6");
                 server.run("nacos", "DELETE FROM group_capacity");
                 node.awaitText(INVALID.getFirst(), "fixed");
-                await().until(() -> node.findings().now().isEmpty());
+                await().until(() -> node.findings().now(), seen -> seen.isEmpty());
             }
         }
     }

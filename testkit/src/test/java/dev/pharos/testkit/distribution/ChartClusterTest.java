@@ -101,7 +101,7 @@ final class ChartClusterTest {
     @Test
     @Order(2)
     void showsThePasswordOnlyToTheCommandOfTheNotes() throws Exception {
-        await().until(() -> outputs().contains("pharos user reset nacos"));
+        await().until(() -> outputs(), seen -> seen.contains("pharos user reset nacos"));
         assertThat(outputs()).doesNotContain(", password ");
 
         ProcessResult reset =
@@ -207,7 +207,7 @@ final class ChartClusterTest {
                             "port",
                             String.valueOf(round));
             pod.publish("changing", "round " + round);
-            await().atMost(PUSH_MAX).until(() -> !client.pushed().isEmpty());
+            await().atMost(PUSH_MAX).until(() -> client.pushed(), seen -> !seen.isEmpty());
         }
     }
 
@@ -243,7 +243,7 @@ final class ChartClusterTest {
         assertThat(old.stop()).isZero();
         old.close();
         hosts.remove(old.place().name());
-        await().until(() -> stays.health().contains("entry-unresolved"));
+        await().until(() -> stays.health(), seen -> seen.contains("entry-unresolved"));
         awaitPublished(stays, "meanwhile");
 
         PlainContainer next = chart.start(old.home(), chart.place(2, "127.0.7.22", hosts));
@@ -265,7 +265,7 @@ final class ChartClusterTest {
         PlainContainer down = pods.get(1);
         PlainContainer upgraded = pods.getLast();
         RenderedChart hasty = RenderedChart.with("drainSeconds=1", "minReadySeconds=0");
-        await().until(() -> upgraded.health().contains("entry-refused"));
+        await().until(() -> upgraded.health(), seen -> seen.contains("entry-refused"));
 
         FutureTask<ProcessResult> hook = new FutureTask<>(() -> hasty.preStop(upgraded));
         Thread.ofVirtual().start(hook);
@@ -283,7 +283,7 @@ final class ChartClusterTest {
     void theLastPodStaysAliveAndReady() throws Exception {
         pods.subList(1, 3).forEach(PlainContainer::close);
         PlainContainer last = pods.getFirst();
-        await().until(() -> last.health().contains("no-majority"));
+        await().until(() -> last.health(), seen -> seen.contains("no-majority"));
 
         assertThat(chart.passes("livenessProbe", last)).isTrue();
         awaitProbe("readinessProbe", last);

@@ -11,7 +11,6 @@ import dev.pharos.testkit.machine.JvmFlags;
 import dev.pharos.testkit.machine.Tools;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,8 +83,7 @@ final class DemoTest {
         Path output = temp.resolve("output");
         Process demo = start(port, output, flags);
         try (Curl last = new Curl("127.0.0.1:" + (port + 2))) {
-            await().atMost(Duration.ofMinutes(5))
-                    .until(
+            await().until(
                             () ->
                                     !demo.isAlive()
                                             || Files.readString(output).contains("Ctrl-C ends"));
@@ -115,7 +113,9 @@ final class DemoTest {
             }
             follow(scratch, toTry.group(2).lines().toList());
             await().ignoreExceptions()
-                    .until(() -> last.send("GET", "/actuator/health/durable").statusCode() == 200);
+                    .until(
+                            () -> last.send("GET", "/actuator/health/durable").statusCode(),
+                            seen -> seen == 200);
             await().ignoreExceptions().untilAsserted(() -> expectShop(last, token));
 
             List<ProcessHandle> started = new ArrayList<>(demo.descendants().toList());

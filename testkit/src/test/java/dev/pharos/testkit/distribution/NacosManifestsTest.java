@@ -65,7 +65,7 @@ final class NacosManifestsTest {
             await(probe)
                     .failFast(pod::requireRunning)
                     .ignoreExceptionsInstanceOf(IOException.class)
-                    .until(() -> status(pod.place().ip() + ":8080" + probe) == 200);
+                    .until(() -> status(pod.place().ip() + ":8080" + probe), seen -> seen == 200);
         }
     }
 
@@ -124,8 +124,10 @@ final class NacosManifestsTest {
                 awaitProbes(pod);
             }
             String dataId = "round" + round;
-            await().until(() -> containers.getFirst().publish(dataId, "kept").equals("true"));
-            await().until(() -> containers.getLast().read("round2").equals("kept"));
+            await().until(
+                            () -> containers.getFirst().publish(dataId, "kept"),
+                            seen -> seen.equals("true"));
+            await().until(() -> containers.getLast().read("round2"), seen -> seen.equals("kept"));
             kill();
             containers.clear();
         }

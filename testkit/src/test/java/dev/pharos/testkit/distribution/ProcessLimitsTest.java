@@ -111,7 +111,7 @@ final class ProcessLimitsTest {
         Signals.send("-SEGV", pid);
 
         Path report = home.resolve("logs/hs_err_pid" + pid + ".log");
-        Awaitility.await().until(() -> ProcessHandle.of(pid).isEmpty());
+        Awaitility.await().until(() -> ProcessHandle.of(pid), seen -> seen.isEmpty());
         assertThat(report).isNotEmptyFile();
         assertThat(home).isDirectoryNotContaining("glob:**.log");
     }

@@ -51,7 +51,7 @@ final class Prometheus implements AutoCloseable {
         await("Prometheus")
                 .failFast(() -> !process.isAlive())
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> get("/-/ready").statusCode() == 200);
+                .until(() -> get("/-/ready").statusCode(), seen -> seen == 200);
     }
 
     /** Returns the condition of each alert, by its name. */

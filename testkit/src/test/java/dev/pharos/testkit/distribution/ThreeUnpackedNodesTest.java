@@ -37,7 +37,6 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(3)
 final class ThreeUnpackedNodesTest {
-    private static final Duration SOON = Duration.ofMinutes(5);
 
     /** Clients wait as long for an answer. */
     private static final Duration QUICK = Duration.ofSeconds(3);
@@ -64,11 +63,9 @@ final class ThreeUnpackedNodesTest {
     void keepsAcknowledgedDataWhileNodesDieOneByOne() throws Exception {
         try (ThreeUnpackedNodes nodes = ThreeUnpackedNodes.at("127.0.0.1", "127.0.0.1", homes)) {
             nodes.start();
-            await().atMost(SOON)
-                    .until(
-                            () ->
-                                    nodes.unpackedNodes().getFirst().raftRoles().count("FOLLOWER")
-                                            == 2);
+            await().until(
+                            () -> nodes.unpackedNodes().getFirst().raftRoles().count("FOLLOWER"),
+                            seen -> seen == 2);
             checkThatAllShowARegistration(nodes);
             writeData(nodes.unpackedNodes().getFirst());
 
@@ -90,7 +87,7 @@ final class ThreeUnpackedNodesTest {
                 List<UnpackedNode> again = List.of(last, first.unpackedNode());
                 assertThat(ThreeUnpackedNodes.leaderOf(again).term()).isGreaterThan(second.term());
                 for (UnpackedNode unpackedNode : again) {
-                    await().atMost(SOON).untilAsserted(() -> checkData(unpackedNode));
+                    await().untilAsserted(() -> checkData(unpackedNode));
                 }
             }
         }
@@ -176,7 +173,7 @@ final class ThreeUnpackedNodesTest {
         UnpackedNode first = nodes.unpackedNodes().getFirst();
         assertThat(first.curl().ask("PUT", "/v1/ns/instance", instance)).isEqualTo("ok");
         for (UnpackedNode unpackedNode : nodes.unpackedNodes()) {
-            await().atMost(SOON).until(() -> lists(unpackedNode, SERVICE, "20.18.7.10"));
+            await().until(() -> lists(unpackedNode, SERVICE, "20.18.7.10"));
         }
     }
 
@@ -197,11 +194,10 @@ final class ThreeUnpackedNodesTest {
     }
 
     private static void checkThatItStaysCandidate(UnpackedNode last) {
-        await().atMost(SOON).until(() -> last.self().role().equals("CANDIDATE"));
+        await().until(() -> last.self().role(), seen -> seen.equals("CANDIDATE"));
         long before = last.self().term();
         await().during(TERM_WATCHED)
-                .atMost(SOON)
-                .until(() -> last.self().role().equals("CANDIDATE"));
+                .until(() -> last.self().role(), seen -> seen.equals("CANDIDATE"));
         assertThat(last.self().term())
                 .as("a candidate that cannot win does not raise the term")
                 .isEqualTo(before);
@@ -218,7 +214,7 @@ final class ThreeUnpackedNodesTest {
                         () -> last.curl().send("POST", "/v1/cs/configs", config),
                         () -> last.curl().send("POST", "/v1/ns/instance", instance));
         for (Supplier<HttpResponse<String>> write : writes) {
-            await("quick refusal").atMost(SOON).until(() -> isQuick(write));
+            await("quick refusal").until(() -> isQuick(write));
             HttpResponse<String> refused = write.get();
             assertThat(refused.statusCode()).isEqualTo(503);
             for (UnpackedNode unpackedNode : missing) {
@@ -247,8 +243,9 @@ final class ThreeUnpackedNodesTest {
         assertThat(client.ask("SubscribeServiceRequest", "{" + service + ",\"subscribe\":true}"))
                 .contains("\"resultCode\":200");
         assertThat(last.register("alone", "20.18.7.13", METADATA, LONG_TIMEOUTS)).isEqualTo("ok");
-        await().atMost(SOON)
-                .until(() -> client.pushed().stream().anyMatch(one -> one.contains("20.18.7.13")));
+        await().until(
+                        () -> client.pushed(),
+                        seen -> seen.stream().anyMatch(one -> one.contains("20.18.7.13")));
         String instance = ",\"instance\":{\"ip\":\"20.18.7.14\",\"port\":8080}}";
         String register = "{" + service + ",\"type\":\"registerInstance\"" + instance;
         assertThat(client.ask("InstanceRequest", register)).contains("\"resultCode\":200");

@@ -151,7 +151,8 @@ final class WindowsTest {
                                             .isEqualTo("true"));
 
             nodes.set(0, start(homes.get(0)));
-            await().ignoreExceptions().until(() -> one.read("g", "app.yaml").equals("after"));
+            await().ignoreExceptions()
+                    .until(() -> one.read("g", "app.yaml"), seen -> seen.equals("after"));
         }
         for (int i = 0; i < 3; i++) {
             stop(homes.get(i), nodes.get(i));

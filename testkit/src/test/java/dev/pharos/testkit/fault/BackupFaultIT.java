@@ -155,7 +155,7 @@ final class BackupFaultIT {
             runCli(0, "backup", file.toString(), "--data", data());
             over.set(true);
             for (Future<?> writer : writers) {
-                writer.get(5, TimeUnit.MINUTES);
+                writer.get(1, TimeUnit.MINUTES);
             }
         }
     }

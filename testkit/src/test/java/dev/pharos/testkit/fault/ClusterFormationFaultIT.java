@@ -34,10 +34,10 @@ final class ClusterFormationFaultIT {
             NodeProcess first = cluster.nodes().getFirst();
             cluster.follower().curl().publishUntilAccepted("g", "kept", "one");
             persist(cluster.follower());
-            await().until(() -> beat(cluster.follower(), "7000").body().equals("ok"));
+            await().until(() -> beat(cluster.follower(), "7000").body(), seen -> seen.equals("ok"));
             cluster.nodes().forEach(node -> awaitBeat(node, "7000"));
             first.curl().awaitContent("g", "kept", "one");
-            await().until(() -> instances(first).contains("\"port\":3"));
+            await().until(() -> instances(first), seen -> seen.contains("\"port\":3"));
             cluster.nodes().forEach(NodeProcess::kill);
 
             first.restart();
@@ -68,12 +68,14 @@ final class ClusterFormationFaultIT {
             try (AnswerMonitor answerMonitor = AnswerMonitor.of(emptied.address())) {
                 emptied.restart();
                 emptied.curl().awaitContent("g", "kept", "one");
-                await().until(() -> answerMonitor.answers().contains("3 instances"));
+                await().until(() -> answerMonitor.answers(), seen -> seen.contains("3 instances"));
                 assertThat(answerMonitor.answers())
                         .as("refuses until it has caught up, then shows all")
                         .isSubsetOf(AnswerMonitor.UNKNOWN, "one", "3 instances");
             }
-            await().until(() -> roles(emptied).of(emptied.address()).role().equals("FOLLOWER"));
+            await().until(
+                            () -> roles(emptied).of(emptied.address()).role(),
+                            seen -> seen.equals("FOLLOWER"));
             assertThat(roles(emptied).peers()).hasSize(3);
             emptied.curl().publishUntilAccepted("g", "kept", "two");
             cluster.nodes().forEach(node -> node.curl().awaitContent("g", "kept", "two"));
@@ -101,7 +103,7 @@ final class ClusterFormationFaultIT {
         cluster.follower().curl().publishUntilAccepted("g", "kept", "three");
         cluster.nodes().forEach(node -> node.curl().awaitContent("g", "kept", "three"));
         assertThat(instances(last)).contains("\"port\":1", "\"port\":2", "\"port\":3");
-        await().until(() -> roles(last).peers().size() == 3);
+        await().until(() -> roles(last).peers().size(), seen -> seen == 3);
     }
 
     private static Cli.Result backUp(NodeProcess node) {
@@ -192,10 +194,8 @@ final class ClusterFormationFaultIT {
                     "serviceName", "kept", "ip", "10.0.0.1", "port", port, "ephemeral", "false"
                 };
                 await().until(
-                                () ->
-                                        curl.send("POST", "/v1/ns/instance", instance)
-                                                .body()
-                                                .equals("ok"));
+                                () -> curl.send("POST", "/v1/ns/instance", instance).body(),
+                                seen -> seen.equals("ok"));
             }
         }
     }

@@ -25,15 +25,15 @@ final class DiagnosisFaultIT {
                 await().until(
                                 () ->
                                         run(
-                                                                last,
-                                                                "link",
-                                                                "add",
-                                                                "old",
-                                                                "--to",
-                                                                other.address(),
-                                                                "--apply")
-                                                        .status()
-                                                == 0);
+                                                        last,
+                                                        "link",
+                                                        "add",
+                                                        "old",
+                                                        "--to",
+                                                        other.address(),
+                                                        "--apply")
+                                                .status(),
+                                seen -> seen == 0);
             }
             await().untilAsserted(
                             () -> {

@@ -47,10 +47,8 @@ final class DiskSpaceGuardFaultIT {
             disk.makeRoom();
             awaitWrites(curl);
             await().until(
-                            () ->
-                                    curl.send("GET", "/actuator/health")
-                                            .body()
-                                            .equals("{\"status\":\"UP\"}"));
+                            () -> curl.send("GET", "/actuator/health").body(),
+                            seen -> seen.equals("{\"status\":\"UP\"}"));
             assertThat(curl.send("GET", "/v1/console/health/readiness").body()).isEqualTo("OK");
             assertThat(curl.send("GET", "/v1/cs/health").body()).isEqualTo("UP");
             assertThat(curl.send("GET", "/actuator/prometheus").body())

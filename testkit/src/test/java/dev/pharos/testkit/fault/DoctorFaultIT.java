@@ -127,7 +127,7 @@ final class DoctorFaultIT {
             cluster.nodes().forEach(DoctorFaultIT::awaitNone);
 
             NodeProcess drained = others.getFirst();
-            await().until(() -> Cli.run("drain", data(drained)).status() == 0);
+            await().until(() -> Cli.run("drain", data(drained)).status(), seen -> seen == 0);
             awaitFinding(drained, "node-draining");
             runCommands(doctor(drained).text(), drained);
             cluster.nodes().forEach(DoctorFaultIT::awaitNone);
@@ -144,7 +144,7 @@ final class DoctorFaultIT {
             others.forEach(DoctorFaultIT::restartEmpty);
             cluster.nodes().forEach(DoctorFaultIT::awaitNone);
             try (Curl curl = new Curl(others.getLast().address())) {
-                await().until(() -> curl.read("g", "d").startsWith("at "));
+                await().until(() -> curl.read("g", "d"), seen -> seen.startsWith("at "));
             }
 
             cluster.nodes().forEach(NodeProcess::kill);

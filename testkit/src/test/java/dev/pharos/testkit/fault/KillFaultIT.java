@@ -70,10 +70,10 @@ final class KillFaultIT {
                 int writer = i;
                 writers.add(threads.submit(() -> write(curl, writer)));
             }
-            await().until(() -> answers.get() >= kill * ANSWERED_EACH);
+            await().until(() -> answers.get(), seen -> seen >= kill * ANSWERED_EACH);
             node.kill();
             for (Future<?> writer : writers) {
-                writer.get(5, TimeUnit.MINUTES);
+                writer.get(1, TimeUnit.MINUTES);
             }
         }
     }

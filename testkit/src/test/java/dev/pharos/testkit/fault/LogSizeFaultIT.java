@@ -43,7 +43,8 @@ final class LogSizeFaultIT {
                                     assertThat(bytes(NODE.resolve("data/raft/log")))
                                             .as("after %s MB", (WRITERS * WRITES_EACH) >> 5)
                                             .isLessThan(LOG_MAX_BYTES));
-            await().ignoreExceptions().until(() -> bytes(NODE.resolve("data/raft/snapshots")) > 0);
+            await().ignoreExceptions()
+                    .until(() -> bytes(NODE.resolve("data/raft/snapshots")), seen -> seen > 0);
             assertThat(countLogLines("snapshot taken index=")).isGreaterThan(5);
 
             node.kill();

@@ -48,8 +48,8 @@ final class ManyPollsFaultIT {
         long before = residentMb();
         int port = Integer.parseInt(node.address().split(":", -1)[1]);
         try (ManyPolls polls = new ManyPolls(port, MANY, "watched")) {
-            await().until(() -> polls.sent() == MANY);
-            await().until(() -> parked() == MANY);
+            await().until(() -> polls.sent(), seen -> seen == MANY);
+            await().until(() -> parked(), seen -> seen == MANY);
             assertThat(oneMoreIsRefused(port)).isTrue();
             assertThat(polls.notified() + polls.lost()).isZero();
             checkOtherCalls();
@@ -57,7 +57,7 @@ final class ManyPollsFaultIT {
 
             publish("watched", "now");
             checkOtherCalls();
-            await().until(() -> polls.notified() + polls.lost() == MANY);
+            await().until(() -> polls.notified() + polls.lost(), seen -> seen == MANY);
 
             assertThat(polls.lost()).isZero();
             System.out.printf(

@@ -25,7 +25,7 @@ import java.util.Map;
  * with the debug agent.
  */
 final class NodeDebugger implements AutoCloseable {
-    private static final long PATIENCE_MILLIS = 300_000;
+    private static final long PATIENCE_MILLIS = 60_000;
 
     private final VirtualMachine machine;
 

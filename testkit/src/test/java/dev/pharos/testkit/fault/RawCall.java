@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /** One HTTP call on a connection of its own, sent in any pieces. */
 final class RawCall implements Closeable {
-    private static final int TIMEOUT_SECONDS = 300;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final Socket socket;
 

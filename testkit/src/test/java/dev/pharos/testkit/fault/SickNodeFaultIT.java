@@ -101,7 +101,9 @@ final class SickNodeFaultIT {
         disk.hang();
         try {
             curl(other).publishUntilAccepted("g", "during-hang", "1");
-            await().until(() -> curl(sick).send("GET", READINESS).statusCode() == 503);
+            await().until(
+                            () -> curl(sick).send("GET", READINESS).statusCode(),
+                            seen -> seen == 503);
             for (NodeProcess node : cluster.nodes()) {
                 awaitTrouble(node, sick, "its disk is very slow");
             }
@@ -113,7 +115,9 @@ final class SickNodeFaultIT {
                 assertThat(refused.statusCode()).isEqualTo(503);
                 assertThat(refused.body()).contains(sick.address() + ": its disk is very slow");
             }
-            await().until(() -> curl(sick).ask("GET", "/actuator/health").contains("disk-slow"));
+            await().until(
+                            () -> curl(sick).ask("GET", "/actuator/health"),
+                            seen -> seen.contains("disk-slow"));
             assertThat(curl(sick).send("GET", "/actuator/prometheus").statusCode()).isEqualTo(200);
         } finally {
             disk.resume();
@@ -126,7 +130,7 @@ final class SickNodeFaultIT {
         curl(sick).publishUntilAccepted("g", "changed", "1");
         lead(sick);
         disk.leave(0);
-        await().until(() -> cluster.awaitLeader() != sick);
+        await().until(() -> cluster.awaitLeader(), seen -> seen != sick);
 
         // Larger than what is left of the last page of the log.
         for (int i = 0; i < 3; i++) {
@@ -135,7 +139,7 @@ final class SickNodeFaultIT {
         }
         curl(others.getFirst()).publishUntilAccepted("g", "changed", "2");
         curl(others.getLast()).publishUntilAccepted("g", "new", "1");
-        await().until(() -> curl(sick).send("GET", READINESS).statusCode() == 503);
+        await().until(() -> curl(sick).send("GET", READINESS).statusCode(), seen -> seen == 503);
         for (String dataId : List.of("new", "changed")) {
             await().untilAsserted(
                             () -> assertRefusedForSpace(sick, curl(sick).tryRead("g", dataId)));
@@ -158,7 +162,9 @@ final class SickNodeFaultIT {
 
         others.forEach(NodeProcess::freeze);
         try {
-            await().until(() -> curl(sick).send("GET", READINESS).statusCode() == 200);
+            await().until(
+                            () -> curl(sick).send("GET", READINESS).statusCode(),
+                            seen -> seen == 200);
             assertThat(curl(sick).ask("GET", "/actuator/health")).contains("DEGRADED");
             assertThat(curl(sick).tryRead("g", "changed").body()).isEqualTo("1");
             assertThat(curl(sick).tryRead("g", "new").statusCode()).isEqualTo(503);
@@ -199,12 +205,18 @@ final class SickNodeFaultIT {
         NodeProcess sick = cluster.awaitLeader();
         NodeProcess other = othersThan(sick).getFirst();
         try (FaultyDisk _ = FaultyDisk.failing(sick)) {
-            await().until(() -> curl(other).tryPublish("g", "failing", "1").statusCode() == 200);
+            await().until(
+                            () -> curl(other).tryPublish("g", "failing", "1").statusCode(),
+                            seen -> seen == 200);
             awaitTrouble(other, sick, "the log cannot be written");
             curl(other).publishUntilAccepted("g", "after-failure", "1");
             // The node stays current for four seconds after its last barrier.
-            await().until(() -> curl(sick).tryRead("g", "after-failure").statusCode() == 503);
-            await().until(() -> curl(sick).send("GET", READINESS).statusCode() == 503);
+            await().until(
+                            () -> curl(sick).tryRead("g", "after-failure").statusCode(),
+                            seen -> seen == 503);
+            await().until(
+                            () -> curl(sick).send("GET", READINESS).statusCode(),
+                            seen -> seen == 503);
         }
         sick.kill();
         sick.restart();
@@ -246,13 +258,19 @@ final class SickNodeFaultIT {
                 curl(sick).publishUntilAccepted("g", "changed", "1");
                 proxy.delayAnswers(Duration.ofHours(1));
                 curl(other).publishUntilAccepted("g", "changed", "2");
-                await().until(() -> curl(sick).send("GET", READINESS).statusCode() == 503);
-                await().until(() -> curl(sick).tryRead("g", "changed").statusCode() == 503);
+                await().until(
+                                () -> curl(sick).send("GET", READINESS).statusCode(),
+                                seen -> seen == 503);
+                await().until(
+                                () -> curl(sick).tryRead("g", "changed").statusCode(),
+                                seen -> seen == 503);
                 assertThat(curl(sick).tryRead("g", "unknown").statusCode()).isEqualTo(503);
                 awaitTrouble(other, sick, "database");
 
                 server.kill();
-                await().until(() -> nodes.nodes().stream().allMatch(this::isReadyButDegraded));
+                await().until(
+                                () -> nodes.nodes(),
+                                seen -> seen.stream().allMatch(this::isReadyButDegraded));
                 assertThat(curl(sick).tryRead("g", "changed").body()).isEqualTo("1");
             }
         }
@@ -289,13 +307,13 @@ final class SickNodeFaultIT {
 
     /** Waits until the node has no trouble, and serves the value. */
     private void awaitCurrent(NodeProcess node, String dataId, String content) {
-        await().until(() -> curl(node).tryRead("g", dataId).body().equals(content));
+        await().until(() -> curl(node).tryRead("g", dataId).body(), seen -> seen.equals(content));
         await().until(
                         () ->
                                 curl(node).tryPublish("g", "probe", "1").statusCode() == 200
                                         && problemOf(node, node).isEmpty());
-        await().until(() -> curl(node).send("GET", READINESS).statusCode() == 200);
-        await().until(() -> curl(node).tryRead("g", "unknown").statusCode() == 404);
+        await().until(() -> curl(node).send("GET", READINESS).statusCode(), seen -> seen == 200);
+        await().until(() -> curl(node).tryRead("g", "unknown").statusCode(), seen -> seen == 404);
     }
 
     private void lead(NodeProcess wanted) {
@@ -352,7 +370,7 @@ final class SickNodeFaultIT {
             var restart =
                     CompletableFuture.runAsync(returning::restart, Thread::startVirtualThread);
             await().pollInterval(Duration.ofMillis(10))
-                    .until(() -> problemOf(survivor, returning).isEmpty());
+                    .until(() -> problemOf(survivor, returning), seen -> seen.isEmpty());
             leader.kill();
 
             List<String> answers = new ArrayList<>();

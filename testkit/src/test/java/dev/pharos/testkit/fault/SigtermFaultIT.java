@@ -33,7 +33,7 @@ final class SigtermFaultIT {
     private static final String CLOSE = "Connection: close\r\n";
 
     /** A node ends within 10 s; a busy machine is slower. */
-    private static final Duration END = Duration.ofMinutes(5);
+    private static final Duration END = Duration.ofMinutes(1);
 
     /** Time for which a stopping node waits for its clients. */
     private static final Duration PATIENCE = Duration.ofSeconds(6);
@@ -109,7 +109,7 @@ final class SigtermFaultIT {
         List<RawCall> polls = calls(POLLS, RawCall.poll("watched"));
         try (DatagramSocket udp = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             subscribeOverUdp(udp.getLocalPort());
-            await().until(() -> answered.get() > 100);
+            await().until(() -> answered.get(), seen -> seen > 100);
             awaitHeldPolls();
 
             CompletableFuture<Integer> code = terminate();

@@ -104,6 +104,6 @@ public record SmallDisk(Path folder) implements AutoCloseable {
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start();
-        return process.onExit().orTimeout(5, TimeUnit.MINUTES).join().exitValue();
+        return process.onExit().orTimeout(1, TimeUnit.MINUTES).join().exitValue();
     }
 }

@@ -80,11 +80,8 @@ final class LinkConfigsTest {
         here.awaitStatus("old: not in sync", "this cluster has its own version", name);
         assertThat(here.link("status").status()).isEqualTo(1);
         await().until(
-                        () ->
-                                here.curl
-                                        .send("GET", "/actuator/health")
-                                        .body()
-                                        .contains("link-not-in-sync"));
+                        () -> here.curl.send("GET", "/actuator/health").body(),
+                        seen -> seen.contains("link-not-in-sync"));
         assertThat(here.content("app.yaml")).isEqualTo("changed here");
 
         assertThat(here.link("overwrite", "old", "other.yaml").status()).isEqualTo(1);
@@ -158,7 +155,7 @@ final class LinkConfigsTest {
             String app = source.equals(here) ? "app-here" : "app-there";
             String revision = "0123456789abcdef0123456789abcdef";
             source.register(app, 80);
-            await().until(() -> target.ports(app).size() == 1);
+            await().until(() -> target.ports(app).size(), seen -> seen == 1);
             source.publish(revision, app, "{}");
             source.instance(
                     "POST",
@@ -168,7 +165,7 @@ final class LinkConfigsTest {
                     "dubbo.metadata.storage-type=remote,dubbo.metadata.revision=" + revision);
             await().pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(5))
-                    .until(() -> target.ports(app).size() == 2);
+                    .until(() -> target.ports(app).size(), seen -> seen == 2);
             assertThat(target.curl.read(revision, app, "show", "all", "tenant", target.namespace))
                     .contains("{}");
         }

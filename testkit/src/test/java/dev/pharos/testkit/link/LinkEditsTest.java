@@ -133,9 +133,8 @@ final class LinkEditsTest {
             own.pharosOk("link", "change", "old", "--services", "known,later");
 
             await().until(
-                            () ->
-                                    own.here.instances("later").stream()
-                                            .anyMatch(Site.Listed::enabled));
+                            () -> own.here.instances("later"),
+                            seen -> seen.stream().anyMatch(Site.Listed::enabled));
         }
     }
 

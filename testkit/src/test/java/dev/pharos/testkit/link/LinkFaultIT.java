@@ -92,7 +92,9 @@ final class LinkFaultIT {
                     cluster.otherThan(killed),
                     there,
                     site -> {
-                        await().until(() -> site.ports("orders").contains("84 from old"));
+                        await().until(
+                                        () -> site.ports("orders"),
+                                        observed -> observed.contains("84 from old"));
                         there.awaitPorts("orders", "81", "82 from pharos", "84");
                         System.out.println(
                                 "the link was taken over after "

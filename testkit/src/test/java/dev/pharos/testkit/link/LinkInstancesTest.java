@@ -231,11 +231,8 @@ final class LinkInstancesTest {
                 "not compared while the other side is unreachable",
                 "1 copied instance, last confirmed by old");
         await().until(
-                        () ->
-                                here.curl
-                                        .send("GET", "/actuator/health")
-                                        .body()
-                                        .contains("link-unreachable"));
+                        () -> here.curl.send("GET", "/actuator/health").body(),
+                        seen -> seen.contains("link-unreachable"));
         assertThat(here.ports("orders")).containsExactly("81 from old", "82");
 
         here.linkOk("change", "old", "--grace", "1");
@@ -255,11 +252,8 @@ final class LinkInstancesTest {
         here.awaitStatus("old: not in sync", "4 copied instances, last confirmed by old");
         services.forEach(service -> here.awaitPorts(service, "81 from old"));
         await().until(
-                        () ->
-                                here.curl
-                                        .send("GET", "/actuator/health")
-                                        .body()
-                                        .contains("link-empty-lists"));
+                        () -> here.curl.send("GET", "/actuator/health").body(),
+                        seen -> seen.contains("link-empty-lists"));
 
         here.linkOk("change", "old", "--grace", "0");
         services.forEach(service -> here.awaitPorts(service));

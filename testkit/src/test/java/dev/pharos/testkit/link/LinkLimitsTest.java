@@ -54,7 +54,7 @@ final class LinkLimitsTest {
             pair.here.post(Map.of(), "large", content);
             pair.link("--configurations", "to");
 
-            await().until(() -> pair.there.content("large").equals(content));
+            await().until(() -> pair.there.content("large"), seen -> seen.equals(content));
             pair.here.awaitStatus("old: in sync\n");
         }
     }

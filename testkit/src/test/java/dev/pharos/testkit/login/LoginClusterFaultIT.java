@@ -124,9 +124,8 @@ final class LoginClusterFaultIT {
         clients.forEach(
                 client ->
                         await().until(
-                                        () ->
-                                                LoginSite.subscribe(client)
-                                                        .contains("\"resultCode\":200")));
+                                        () -> LoginSite.subscribe(client),
+                                        seen -> seen.contains("\"resultCode\":200")));
         first.asAdmin("DELETE", LoginSite.TOKENS, "name", "shop");
         await().atMost(Duration.ofSeconds(1))
                 .until(() -> clients.stream().allMatch(client -> client.end().isDone()));
@@ -140,10 +139,8 @@ final class LoginClusterFaultIT {
             node.restartWithOptions(option);
             try (Curl curl = new Curl(node.address())) {
                 await().until(
-                                () ->
-                                        curl.send("GET", "/v1/console/health/readiness")
-                                                .body()
-                                                .equals("OK"));
+                                () -> curl.send("GET", "/v1/console/health/readiness").body(),
+                                seen -> seen.equals("OK"));
             }
         }
     }

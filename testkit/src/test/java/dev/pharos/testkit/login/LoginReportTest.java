@@ -90,7 +90,7 @@ final class LoginReportTest {
                     .containsPattern("naming/orders +connected +token:shop")
                     .doesNotContain("no login");
         }
-        await().until(() -> site.cli("login-report --clear").status() == 0);
+        await().until(() -> site.cli("login-report --clear").status(), seen -> seen == 0);
     }
 
     @Test

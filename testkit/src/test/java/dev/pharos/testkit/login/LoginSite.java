@@ -47,12 +47,12 @@ public final class LoginSite implements AutoCloseable {
                 .until(
                         () ->
                                 curl.send(
-                                                        "POST",
-                                                        "/v3/auth/user/admin",
-                                                        "password",
-                                                        "first-password")
-                                                .statusCode()
-                                        != 503);
+                                                "POST",
+                                                "/v3/auth/user/admin",
+                                                "password",
+                                                "first-password")
+                                        .statusCode(),
+                        seen -> seen != 503);
         this.admin =
                 await().ignoreExceptions()
                         .pollDelay(Duration.ZERO)

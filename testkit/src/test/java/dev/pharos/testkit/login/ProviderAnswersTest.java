@@ -315,7 +315,7 @@ groups | 'hasgroups':true
             assertThat(rights(signIn("ann", "'groups':['nacos-admin']", error))).contains(ADMIN);
             assertThat(rights(signIn("bob", "'roles':['shop']", error))).contains("shop");
         }
-        await().until(() -> open.get() == 0);
+        await().until(() -> open.get(), seen -> seen == 0);
     }
 
     @Test
@@ -323,7 +323,7 @@ groups | 'hasgroups':true
         JsonObject begun = site.begin();
         answers.put("/token", endless(1 << 16, Duration.ZERO));
         assertThat(finish(begun).text("failure", "")).contains("/token", "larger than 256 KB");
-        await().until(() -> open.get() == 0);
+        await().until(() -> open.get(), seen -> seen == 0);
 
         answers.put("/token", endless(1, Duration.ofMillis(100)));
         List<Future<String>> logins = new ArrayList<>();
@@ -350,6 +350,6 @@ groups | 'hasgroups':true
         assertThat(failures)
                 .allMatch(one -> one.matches(".*(within 5 seconds|queue of single sign-on).*"))
                 .anyMatch(one -> one.contains("queue of single sign-on"));
-        await().until(() -> open.get() == 0);
+        await().until(() -> open.get(), seen -> seen == 0);
     }
 }

@@ -272,7 +272,7 @@ final class ImportTest {
                                     "--data",
                                     node.folder().resolve("data").toString()));
             Supplier<Cli.Result> run = () -> Cli.run(words.toArray(String[]::new));
-            await().until(() -> node.output().contains("administrator: user nacos"));
+            await().until(() -> node.output(), seen -> seen.contains("administrator: user nacos"));
             Cli.Result first = run.get();
             assertThat(first.status()).as(first.text()).isOne();
             assertThat(first.text())

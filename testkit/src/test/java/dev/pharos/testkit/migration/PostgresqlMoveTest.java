@@ -152,7 +152,9 @@ final class PostgresqlMoveTest {
 
     private static void assertHasAccounts(DatabaseServer server) {
         String query = "SELECT username, role FROM users JOIN roles USING (username)";
-        await().until(() -> server.rows("nacos", query).contains(List.of("ann", "ROLE_ADMIN")));
+        await().until(
+                        () -> server.rows("nacos", query),
+                        seen -> seen.contains(List.of("ann", "ROLE_ADMIN")));
     }
 
     private String backUp(String name) {

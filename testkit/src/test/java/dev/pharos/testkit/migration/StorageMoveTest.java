@@ -164,7 +164,9 @@ final class StorageMoveTest {
                 NodeProcess.start(folder.resolve("restored"), "--conf", conf.toString())) {
             Path data = node.folder().resolve("data");
             // The first administrator is created after the start, and must be in the backup.
-            await().until(() -> !server.rows("nacos", "SELECT 1 FROM users").isEmpty());
+            await().until(
+                            () -> server.rows("nacos", "SELECT 1 FROM users"),
+                            seen -> !seen.isEmpty());
             try (Curl curl = new Curl(node.address())) {
                 curl.publish("G", "edited", "good");
                 curl.publish("G", "removed", "good");
@@ -177,10 +179,10 @@ final class StorageMoveTest {
             succeed("user", "add", "later", "--data", data.toString());
             await().until(
                             () ->
-                                    !server.rows(
-                                                    "nacos",
-                                                    "SELECT 1 FROM users WHERE username = 'later'")
-                                            .isEmpty());
+                                    server.rows(
+                                            "nacos",
+                                            "SELECT 1 FROM users WHERE username = 'later'"),
+                            seen -> !seen.isEmpty());
             node.stop();
 
             FileUtils.delete(data);
@@ -216,9 +218,8 @@ final class StorageMoveTest {
                                             + " op_type <> 'I' ORDER BY 1"))
                     .containsExactly(List.of("added"), List.of("edited"), List.of("edited"));
             await().until(
-                            () ->
-                                    server.rows("nacos", "SELECT username FROM users")
-                                            .equals(List.of(List.of("nacos"))));
+                            () -> server.rows("nacos", "SELECT username FROM users"),
+                            seen -> seen.equals(List.of(List.of("nacos"))));
 
             node.curl().publish("G", "edited", "after");
             node.kill();
@@ -239,14 +240,14 @@ final class StorageMoveTest {
             NodeProcess first = cluster.nodes().getFirst();
             String data = first.folder().resolve("data").toString();
             String users = "SELECT username FROM users";
-            await().until(() -> !server.rows("nacos", users).isEmpty());
+            await().until(() -> server.rows("nacos", users), seen -> !seen.isEmpty());
             try (Curl curl = new Curl(first.address())) {
                 curl.publish("G", "a", "good");
                 succeed("backup", backup, "--data", data);
                 curl.publish("G", "a", "bad");
             }
             succeed("user", "add", "later", "--admin", "--data", data);
-            await().until(() -> server.rows("nacos", users).size() == 2);
+            await().until(() -> server.rows("nacos", users).size(), seen -> seen == 2);
             cluster.nodes().forEach(NodeProcess::stop);
 
             succeed("restore", backup, "--data", data, "--force");
@@ -257,7 +258,9 @@ final class StorageMoveTest {
             first.restart();
             cluster.awaitLeader();
             for (NodeProcess node : cluster.nodes()) {
-                await().until(() -> node.curl().tryRead("G", "a").body().equals("good"));
+                await().until(
+                                () -> node.curl().tryRead("G", "a").body(),
+                                seen -> seen.equals("good"));
                 String own = node.folder().resolve("data").toString();
                 await().untilAsserted(
                                 () ->

@@ -36,7 +36,7 @@ final class AccountDumpTest {
                         new HurriedNode(folder.resolve("data"), api.port(), database.settings())) {
             Stream.of(USERS, ROLES, PERMISSIONS).forEach(database::run);
             node.start();
-            await().until(() -> counts(api).equals(ALL));
+            await().until(() -> counts(api), seen -> seen.equals(ALL));
             for (String insert : List.of(PERMISSIONS, ROLES, USERS)) {
                 String table = insert.split(" ", -1)[2];
                 String create = database.rows("SHOW CREATE TABLE " + table).getFirst().getLast();

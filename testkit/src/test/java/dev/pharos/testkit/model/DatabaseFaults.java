@@ -28,7 +28,9 @@ record DatabaseFaults(Api api, Database database, Model model, Choices choose) {
         database.server().freeze();
         try {
             await().pollInSameThread()
-                    .until(() -> api.get("/actuator/health/durable").sendOnce().status() != 200);
+                    .until(
+                            () -> api.get("/actuator/health/durable").sendOnce().status(),
+                            seen -> seen != 200);
             api.request("POST", "/v3/admin/cs/config")
                     .of(choose.key())
                     .with("content", "refused")
@@ -50,7 +52,9 @@ record DatabaseFaults(Api api, Database database, Model model, Choices choose) {
 
     void awaitWrites() {
         await().pollInSameThread()
-                .until(() -> api.get("/actuator/health/durable").sendOnce().status() == 200);
+                .until(
+                        () -> api.get("/actuator/health/durable").sendOnce().status(),
+                        seen -> seen == 200);
     }
 
     /**

@@ -64,17 +64,17 @@ final class ElectionRun {
                     int client = i;
                     clients.add(threads.submit(() -> keepChanging(curl, client)));
                 }
-                await().until(() -> acknowledged.size() > 3 * CLIENTS);
+                await().until(() -> acknowledged.size(), seen -> seen > 3 * CLIENTS);
                 // The election has to wait, so that the calls in progress fail.
                 failedClients.clear();
                 leader.kill();
                 third.freeze();
-                await().until(() -> failedClients.size() == CLIENTS);
+                await().until(() -> failedClients.size(), seen -> seen == CLIENTS);
                 third.thaw();
                 cluster.awaitLeader();
                 int before = acknowledged.size();
                 allowed.release(10 * CLIENTS);
-                await().until(() -> acknowledged.size() > before + CLIENTS);
+                await().until(() -> acknowledged.size(), seen -> seen > before + CLIENTS);
             } finally {
                 isOver = true;
                 allowed.release(CLIENTS);
@@ -86,11 +86,11 @@ final class ElectionRun {
             await().until(
                             () ->
                                     curl.ask(
-                                                    "GET",
-                                                    "/v3/admin/ops/request/list",
-                                                    "status",
-                                                    "PUBLISHING")
-                                            .contains("\"totalCount\":0"));
+                                            "GET",
+                                            "/v3/admin/ops/request/list",
+                                            "status",
+                                            "PUBLISHING"),
+                            seen -> seen.contains("\"totalCount\":0"));
             List<String> trail = trail(curl);
             assertThat(acknowledged)
                     .as("acknowledged changes without exactly one entry")

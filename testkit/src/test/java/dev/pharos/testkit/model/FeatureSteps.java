@@ -29,7 +29,8 @@ record FeatureSteps(Api api, Model model, Choices choose) {
     void startEncryption() {
         String path = ReviewSteps.OPS + "/encryption";
         api.request("PUT", path).send().expect(true);
-        await().pollInSameThread().until(() -> api.get(path).send().text().contains("DONE"));
+        await().pollInSameThread()
+                .until(() -> api.get(path).send().text(), seen -> seen.contains("DONE"));
         ConfigName kept = new ConfigName("secrets", "cipher-kept");
         api.request("POST", CONFIG).of(kept).with("content", "kept").send().expect(true);
         model.publish(kept, new Version("kept", "text", "", "", "", "", Caller.SERVER));

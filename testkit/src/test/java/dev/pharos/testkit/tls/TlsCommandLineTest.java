@@ -40,7 +40,7 @@ final class TlsCommandLineTest {
 
     @Test
     void needsNoOptionsForTheNodeOfADataFolder() {
-        await().until(() -> node.output().contains("administrator: user nacos"));
+        await().until(() -> node.output(), seen -> seen.contains("administrator: user nacos"));
         Cli.Result users = Cli.run("user", "list", "--data", "" + node.folder().resolve("data"));
 
         assertThat(users.text()).contains("nacos");

@@ -198,7 +198,9 @@ final class TlsNodeTest {
                     .hasMessageContaining("UNAVAILABLE");
             Path log = node.folder().resolve("data/logs/nacos.log");
             Awaitility.await()
-                    .until(() -> Files.readString(log).contains("no trusted certificates are set"));
+                    .until(
+                            () -> Files.readString(log),
+                            seen -> seen.contains("no trusted certificates are set"));
         }
     }
 

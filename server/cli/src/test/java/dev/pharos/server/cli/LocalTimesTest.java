@@ -75,10 +75,8 @@ final class LocalTimesTest {
                     .exits(0);
             registerWithoutHeartbeats(NodeCommand.localClient(folder.resolve("ann")));
             await().until(
-                            () ->
-                                    at.as("admin", "service history orders")
-                                            .out()
-                                            .contains("no heartbeat"));
+                            () -> at.as("admin", "service history orders").out(),
+                            seen -> seen.contains("no heartbeat"));
 
             for (String command :
                     List.of(

@@ -32,7 +32,7 @@ final class MainTest {
             assertThat(output.readLine()).startsWith("administrator: user nacos, password ");
 
             Process second = start("--port", "0");
-            assertThat(second.waitFor(5, TimeUnit.MINUTES)).isTrue();
+            assertThat(second.waitFor(1, TimeUnit.MINUTES)).isTrue();
             assertThat(second.exitValue()).isEqualTo(1);
             assertThat(text(second.errorReader()))
                     .startsWith("pharos: another node is already running on the data folder ")
@@ -40,7 +40,7 @@ final class MainTest {
 
             node.toHandle()
                     .destroy(); // SIGTERM; unlike Process.destroy this keeps its output readable
-            assertThat(node.waitFor(5, TimeUnit.MINUTES)).isTrue();
+            assertThat(node.waitFor(1, TimeUnit.MINUTES)).isTrue();
             assertThat(node.exitValue()).isZero();
             assertThat(output.lines()).containsExactly("stopped");
         } finally {
@@ -55,7 +55,9 @@ final class MainTest {
         Process node = builder.redirectOutput(output.toFile()).start();
         try {
             await("administrator")
-                    .until(() -> Files.readString(output).contains("administrator: user nacos; "));
+                    .until(
+                            () -> Files.readString(output),
+                            seen -> seen.contains("administrator: user nacos; "));
             assertThat(output).content().doesNotContain(", password ");
         } finally {
             node.destroyForcibly().waitFor();
@@ -66,7 +68,7 @@ final class MainTest {
     void invalidSettingPrintsOneLineAndExitsWithOne() throws Exception {
         Process node = start("--port", "70000");
 
-        assertThat(node.waitFor(5, TimeUnit.MINUTES)).isTrue();
+        assertThat(node.waitFor(1, TimeUnit.MINUTES)).isTrue();
         assertThat(node.exitValue()).isEqualTo(1);
         assertThat(text(node.errorReader()))
                 .isEqualTo(
@@ -78,7 +80,7 @@ final class MainTest {
     void memoryLimitsAboveTheHeapPrintOneLineAndExitWithOne() throws Exception {
         Process node = start("--port", "0", "--set", "pharos.registry.memory-max=100MB");
 
-        assertThat(node.waitFor(5, TimeUnit.MINUTES)).isTrue();
+        assertThat(node.waitFor(1, TimeUnit.MINUTES)).isTrue();
         assertThat(node.exitValue()).isEqualTo(1);
         assertThat(text(node.errorReader()))
                 .startsWith("pharos: pharos.registry.memory-max + pharos.config.memory-max + ")
@@ -91,7 +93,7 @@ final class MainTest {
         Path inTheWay = Files.createFile(data.resolve("raft"));
         Process node = start("--port", "0");
 
-        assertThat(node.waitFor(5, TimeUnit.MINUTES)).isTrue();
+        assertThat(node.waitFor(1, TimeUnit.MINUTES)).isTrue();
         assertThat(node.exitValue()).isEqualTo(1);
         assertThat(text(node.errorReader()))
                 .isEqualTo(
@@ -119,7 +121,7 @@ final class MainTest {
     void unknownFlagPrintsOneLineAndExitsWithTwo() throws Exception {
         Process node = start("--prot", "1");
 
-        assertThat(node.waitFor(5, TimeUnit.MINUTES)).isTrue();
+        assertThat(node.waitFor(1, TimeUnit.MINUTES)).isTrue();
         assertThat(node.exitValue()).isEqualTo(2);
         assertThat(text(node.errorReader())).isEqualTo("pharos: unknown flag: --prot (see --help)");
     }

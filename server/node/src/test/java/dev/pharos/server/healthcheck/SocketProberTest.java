@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class SocketProberTest {
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration BRIEF = Duration.ofMillis(500);
 
     private final SystemRuntime runtime =
@@ -53,7 +53,9 @@ final class SocketProberTest {
         assertThat(check(InstanceCluster.HealthChecker.TCP)).isEqualTo(Result.ALIVE);
         server.close();
         // Waits, because a process that another test is starting can briefly keep the socket open.
-        await().until(() -> check(InstanceCluster.HealthChecker.TCP) == Result.REFUSED);
+        await().until(
+                        () -> check(InstanceCluster.HealthChecker.TCP),
+                        seen -> seen == Result.REFUSED);
         assertThat(check(http(Map.of()))).isEqualTo(Result.REFUSED);
     }
 

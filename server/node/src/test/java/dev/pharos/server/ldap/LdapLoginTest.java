@@ -183,8 +183,9 @@ final class LdapLoginTest {
         for (String name : List.of("dan", "Dan", "dAn", "daN", "LDAP_dan")) {
             assertThat(login(node, name, "guess").body()).contains("wrong password");
         }
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> login(node, "DAN", "guess").body().contains("too many failed"));
+        await().until(
+                        () -> login(node, "DAN", "guess").body(),
+                        seen -> seen.contains("too many failed"));
     }
 
     @Test
@@ -199,8 +200,9 @@ final class LdapLoginTest {
                 for (int i = 0; i < 70; i++) {
                     logins.add(threads.submit(() -> login(node, "fay", "pw")));
                 }
-                await().atMost(Duration.ofMinutes(1))
-                        .until(() -> logins.stream().filter(Future::isDone).count() == 6);
+                await().until(
+                                () -> logins.stream().filter(Future::isDone).count(),
+                                seen -> seen == 6);
                 assertThat(login(node, "fay", "pw").body()).contains("queue of directory logins");
                 assertThat(accountOf(node, "program")).isEqualTo("program");
                 assertThat(ask(token, "GET", "/v3/console/ops/rights", "").statusCode())

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -82,7 +81,7 @@ final class Slapd implements AutoCloseable {
                         .redirectOutput(folder.resolve("slapd.log").toFile());
         builder.environment().put("LD_LIBRARY_PATH", libraries(root));
         process = builder.start();
-        await().atMost(Duration.ofMinutes(1)).until(this::isReady);
+        await().until(this::isReady);
         add("dn: " + BASE, "objectClass: domain");
         add(
                 "dn: cn=policy," + BASE,

@@ -158,7 +158,7 @@ final class CommitHandlerContract {
                             var _ = handler.committed(create(service(-1)));
                         },
                         runtime.tasks());
-        await().until(() -> runtime.heldThreads() == 2);
+        await().until(() -> runtime.heldThreads(), seen -> seen == 2);
         List<CompletionStage<?>> taken = new ArrayList<>();
         int more = CommitHandler.APPLYING_MAX / 2 - 1;
         for (int i = 0; i < more; i++) {

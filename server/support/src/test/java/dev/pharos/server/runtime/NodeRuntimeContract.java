@@ -133,7 +133,7 @@ final class NodeRuntimeContract {
                     });
             notAfter.put(millis, runtime.nanos() + delay.toNanos());
         }
-        assertThat(all.await(5, TimeUnit.MINUTES)).isTrue();
+        assertThat(all.await(1, TimeUnit.MINUTES)).isTrue();
         for (int i = 1; i < ran.size(); i++) {
             assertThat(notBefore.get(ran.get(i - 1)))
                     .as("order: %s", ran)
@@ -219,7 +219,7 @@ final class NodeRuntimeContract {
                                 await(all);
                             });
         }
-        assertThat(all.await(5, TimeUnit.MINUTES)).as("each task waits for all others").isTrue();
+        assertThat(all.await(1, TimeUnit.MINUTES)).as("each task waits for all others").isTrue();
         settle(runtime.tasks());
     }
 

@@ -66,11 +66,11 @@ final class SystemRuntimeTest {
             for (int i = 0; i < writers; i++) {
                 runtime.tasks().execute(new FutureTask<>(writer));
             }
-            await().until(() -> started.get() == writers);
+            await().until(() -> started.get(), seen -> seen == writers);
             assertThat(ended.getCount()).isEqualTo(writers);
         } finally {
             try (var _ = new RandomAccessFile(pipe.toFile(), "rw")) {
-                await().until(() -> ended.getCount() == 0);
+                await().until(() -> ended.getCount(), seen -> seen == 0);
             }
         }
     }
@@ -153,7 +153,7 @@ final class SystemRuntimeTest {
                                 throw new IllegalStateException(failure);
                             }
                         });
-        await().until(() -> begun.getCount() == 0);
+        await().until(() -> begun.getCount(), seen -> seen == 0);
 
         runtime.close();
 

@@ -174,7 +174,7 @@ final class DurableNodeRun implements AutoCloseable {
     }
 
     private static <T> T answer(CompletionStage<T> stage) throws Exception {
-        return stage.toCompletableFuture().get(5, TimeUnit.MINUTES);
+        return stage.toCompletableFuture().get(1, TimeUnit.MINUTES);
     }
 
     @Override

@@ -111,7 +111,7 @@ final class PortLaws {
     @Test
     void grpc() throws Exception {
         check(port + 1000, GrpcTraffic.ALL);
-        await().until(() -> node.output().contains("finding=node-overloaded"));
+        await().until(() -> node.output(), seen -> seen.contains("finding=node-overloaded"));
     }
 
     @Test
@@ -231,7 +231,11 @@ final class PortLaws {
             clients.get(2).openRequest().send(check);
             clients.get(3).request(query);
             plain.connect().send(HttpTraffic.head(HttpTraffic.CONFIGS, "", 100_000) + "a");
-            await().until(() -> taken().stream().anyMatch(line -> line.contains("grpc-responses")));
+            await().until(
+                            () -> taken(),
+                            seen ->
+                                    seen.stream()
+                                            .anyMatch(line -> line.contains("grpc-responses")));
             // The messages on the push streams keep the connections alive.
             await().untilAsserted(
                             () -> {
@@ -357,7 +361,9 @@ final class PortLaws {
                 "/nacos/v1/ns/instance",
                 "serviceName=wide&ephemeral=false&ip=127.0.0.1&port=" + udpPort);
         await().failFast(() -> !node.isRunning())
-                .until(() -> taken().stream().anyMatch(line -> line.contains("udp-")));
+                .until(
+                        () -> taken(),
+                        seen -> seen.stream().anyMatch(line -> line.contains("udp-")));
     }
 
     private void unreadQueries(Callers callers) {
@@ -400,8 +406,12 @@ final class PortLaws {
             PeerWire.admitted(callers.connect(), peerPort.getLocalPort())
                     .send(ByteBuffer.wrap(frame, 0, frame.length - 1));
         }
-        await().until(() -> taken().stream().anyMatch(line -> line.contains("peer-messages")));
-        await().until(() -> node.output().contains("dropped a message from the node"));
+        await().until(
+                        () -> taken(),
+                        seen -> seen.stream().anyMatch(line -> line.contains("peer-messages")));
+        await().until(
+                        () -> node.output(),
+                        seen -> seen.contains("dropped a message from the node"));
         await().untilAsserted(
                         () ->
                                 assertThat(get("health").body())

@@ -315,7 +315,9 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
         for (long days : List.of(1L, -1L, 0L)) {
             cluster.setClock(node, Duration.ofDays(days));
             await("the node shows its clock")
-                    .until(() -> Math.round(clockAhead(node).toHours() / 24.0) == days);
+                    .until(
+                            () -> Math.round(clockAhead(node).toHours() / 24.0),
+                            seen -> seen == days);
             if (days != 0) {
                 watchAll(BRIEF, new Expected("clock-off " + addresses(node) + ": .*", INTERRUPTED));
             }
@@ -359,11 +361,8 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
             for (NodeProcess node : cluster.nodes()) {
                 await("the fourth node is removed")
                         .until(
-                                () ->
-                                        !cluster.http()
-                                                .send(node, "GET", "/v1/ns/raft/state")
-                                                .body()
-                                                .contains(fourth.address()));
+                                () -> cluster.http().send(node, "GET", "/v1/ns/raft/state").body(),
+                                seen -> !seen.contains(fourth.address()));
             }
         }
     }

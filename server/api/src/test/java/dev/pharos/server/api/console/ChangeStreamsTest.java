@@ -61,7 +61,7 @@ final class ChangeStreamsTest {
     }
 
     private static String next(ChunkSource stream) {
-        byte[] piece = stream.next().toCompletableFuture().orTimeout(5, TimeUnit.MINUTES).join();
+        byte[] piece = stream.next().toCompletableFuture().orTimeout(1, TimeUnit.MINUTES).join();
         return new String(piece, UTF_8);
     }
 }

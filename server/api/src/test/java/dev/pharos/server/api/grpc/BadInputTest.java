@@ -243,7 +243,7 @@ final class BadInputTest {
             unread.add(probe.askWithoutReading(request));
         }
         await().until(() -> unread.stream().anyMatch(CompletableFuture::isCompletedExceptionally));
-        await().until(() -> handler.asked.size() < 20);
+        await().until(() -> handler.asked.size(), seen -> seen < 20);
         checkServed(engine.probe().setUp("{}"));
     }
 
@@ -295,7 +295,7 @@ final class BadInputTest {
     void delaysOnlyLargePushesUntilOthersHaveRead() {
         RpcProbe idle = idle();
         RpcProbe client = engine.probe().setUp("{}");
-        await().until(() -> handler.connected.size() == 2);
+        await().until(() -> handler.connected.size(), seen -> seen == 2);
         GrpcConnection connection = List.copyOf(handler.connected).getLast();
         RecordedPush large =
                 new RecordedPush("large", "{\"a\":\"" + "x".repeat(LARGE_BYTES) + "\"}");
@@ -324,7 +324,7 @@ final class BadInputTest {
         engine = RunningEngine.ready(little, handler);
         handler.answer = Payload.of("FixedResponse", new byte[LARGE_BYTES]);
         RpcProbe idle = engine.probe().setUp("{}");
-        await().until(() -> handler.connected.size() == 1);
+        await().until(() -> handler.connected.size(), seen -> seen == 1);
         var _ = idle.askWithoutReading(fixed());
         await().until(() -> !handler.asked.isEmpty());
         CompletableFuture<Boolean> written = new CompletableFuture<>();

@@ -112,7 +112,9 @@ final class HandshakeTest {
             // A request that follows the set-up on the same connection finds it done, since both
             // use one event loop. The test still waits, because grpc may hold back the first
             // message until the transport is ready.
-            await().until(() -> probe.ask("EchoRequest", "{}").type().equals("EchoResponse"));
+            await().until(
+                            () -> probe.ask("EchoRequest", "{}").type(),
+                            seen -> seen.equals("EchoResponse"));
         }
         assertThat(handler.connected).hasSize(20);
     }
@@ -164,7 +166,7 @@ final class HandshakeTest {
         RpcProbe probe = engine.probe().setUp(PLAIN);
         handler.only().close("closed by the test", ConnectionEnd.ORDERLY);
         assertThat(RpcProbe.await(probe.streamEnd()).isOk()).isFalse();
-        await().until(() -> handler.disconnected.size() == 1);
+        await().until(() -> handler.disconnected.size(), seen -> seen == 1);
     }
 
     @Test
@@ -210,6 +212,6 @@ final class HandshakeTest {
         engine.probe().setUp(PLAIN);
         engine.probe().setUp(PLAIN);
         engine.server.close();
-        await().until(() -> handler.disconnected.size() == 2);
+        await().until(() -> handler.disconnected.size(), seen -> seen == 2);
     }
 }

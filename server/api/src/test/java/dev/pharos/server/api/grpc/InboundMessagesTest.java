@@ -100,7 +100,7 @@ final class InboundMessagesTest {
     private HalfMessage setUp() throws IOException {
         HalfMessage half = half().open(HalfMessage.STREAM, SETUP.length).send(SETUP);
         int connected = halves.size();
-        await().until(() -> handler.connected.size() >= connected);
+        await().until(() -> handler.connected.size(), seen -> seen >= connected);
         return half;
     }
 

@@ -95,7 +95,7 @@ final class KeepaliveTest {
             probe.setUp("{}");
             assertThat(handler.disconnected).isEmpty();
             relay.dropTraffic();
-            await().until(() -> handler.disconnected.size() == 1);
+            await().until(() -> handler.disconnected.size(), seen -> seen == 1);
             assertThat(handler.only().offer(new RecordedPush("a", "{}"))).isFalse();
             assertThat(probe.streamEnd()).as("the client cannot know").isNotDone();
         }

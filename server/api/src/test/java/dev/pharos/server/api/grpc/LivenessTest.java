@@ -50,7 +50,7 @@ final class LivenessTest {
         assertThat(probe.next().type()).isEqualTo("ClientDetectionRequest");
         Status end = RpcProbe.await(probe.streamEnd());
         assertThat(end.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
-        await().until(() -> handler.disconnected.size() == 1);
+        await().until(() -> handler.disconnected.size(), seen -> seen == 1);
     }
 
     @Test
@@ -123,7 +123,7 @@ final class LivenessTest {
         for (int n = 0; n < 10; n++) {
             handler.only().offer(new RecordedPush("key" + n, BIG));
         }
-        await().until(() -> handler.disconnected.size() == 1);
+        await().until(() -> handler.disconnected.size(), seen -> seen == 1);
         assertThat(handler.only().offer(new RecordedPush("a", "{}"))).isFalse();
     }
 
@@ -145,7 +145,7 @@ final class LivenessTest {
         for (int n = 0; n < 100; n++) {
             connection.offer(new RecordedPush("key" + n, "{}"));
         }
-        await().until(() -> handler.disconnected.size() == 1);
+        await().until(() -> handler.disconnected.size(), seen -> seen == 1);
     }
 
     @Test
@@ -162,7 +162,7 @@ final class LivenessTest {
         for (int n = 0; n < 20; n++) {
             var _ = probe.askWithoutReading(request);
         }
-        await().until(() -> handler.disconnected.size() == 1);
+        await().until(() -> handler.disconnected.size(), seen -> seen == 1);
     }
 
     @Test

@@ -204,7 +204,7 @@ final class PushRequestTest {
         for (int n = 0; n < 2000; n++) {
             probe.acknowledge(probe.next());
         }
-        await().until(() -> probe.received().isEmpty());
+        await().until(() -> probe.received(), seen -> seen.isEmpty());
     }
 
     @Test

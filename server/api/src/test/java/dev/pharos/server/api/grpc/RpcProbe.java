@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RpcProbe implements AutoCloseable {
     /** Timeout, longer than any step takes on a busy machine. */
-    public static final long TIMEOUT_SECONDS = 300;
+    public static final long TIMEOUT_SECONDS = 60;
 
     private static final int WINDOW_BYTES = 65_535;
     private static final MethodDescriptor<byte[], Payload> REQUEST =
@@ -169,7 +169,9 @@ public final class RpcProbe implements AutoCloseable {
         byte[] body = json.getBytes(StandardCharsets.UTF_8);
         openStream().sendBytes(bytes(new Payload("ConnectionSetupRequest", Map.of(), ip, body)));
         Awaitility.await()
-                .until(() -> ask("HealthCheckRequest", "{}").type().equals("HealthCheckResponse"));
+                .until(
+                        () -> ask("HealthCheckRequest", "{}").type(),
+                        seen -> seen.equals("HealthCheckResponse"));
         return this;
     }
 

@@ -131,7 +131,7 @@ final class HttpLimitsTest {
             assertThat(used.response().status()).isEqualTo(200);
             assertThat(mute.isEnded()).isTrue();
             assertThat(used.isEnded()).isTrue();
-            await().until(() -> server.server.parts.connections().isEmpty());
+            await().until(() -> server.server.parts.connections(), seen -> seen.isEmpty());
         }
     }
 
@@ -151,7 +151,7 @@ final class HttpLimitsTest {
         try (RunningServer server = serverWith(new Timeouts(LONG, LONG, SHORT, SHORT))) {
             RawHttpClient client = server.connect().ask("GET", "/t/big?bytes=50000000");
             var _ = client.receives(LONG); // the server has accepted the connection
-            await().until(() -> server.server.parts.connections().isEmpty());
+            await().until(() -> server.server.parts.connections(), seen -> seen.isEmpty());
             assertThat(client.isEnded()).isTrue();
             assertThat(server.serves()).isTrue();
         }
@@ -172,7 +172,7 @@ final class HttpLimitsTest {
             assertThat(first.ask("GET", "/t/echo?a=1").response().status()).isEqualTo(200);
 
             first.close();
-            await().until(() -> server.server.parts.connections().size() == 1);
+            await().until(() -> server.server.parts.connections().size(), seen -> seen == 1);
             assertThat(server.serves()).isTrue();
         }
     }
@@ -187,7 +187,7 @@ final class HttpLimitsTest {
             assertThat(second.ask("GET", "/t/echo?a=1").response().status()).isEqualTo(200);
 
             first.close();
-            await().until(() -> server.gone.get() == 1);
+            await().until(() -> server.gone.get(), seen -> seen == 1);
             second.ask("GET", "/t/park?id=c");
             await().until(() -> server.parked.containsKey("c"));
             server.answerParked("c", "");
@@ -212,7 +212,7 @@ final class HttpLimitsTest {
             for (RawHttpClient client : half) {
                 client.close();
             }
-            await().until(() -> server.server.parts.connections().isEmpty());
+            await().until(() -> server.server.parts.connections(), seen -> seen.isEmpty());
             RawHttpClient again = server.connect().send(head).send(new byte[900_000]);
             assertThat(again.response().body()).isEqualTo("900000 -1");
         }
@@ -240,7 +240,7 @@ final class HttpLimitsTest {
             for (int i = 0; i < 8; i++) {
                 clients.add(server.connect().ask("GET", "/t/big?bytes=16000000"));
             }
-            await().until(() -> server.accesses.size() == 8);
+            await().until(() -> server.accesses.size(), seen -> seen == 8);
             assertThat(server.accesses.stream().filter(access -> access.status() == 503))
                     .hasSize(6);
             assertThat(server.serves()).isTrue();
@@ -248,7 +248,7 @@ final class HttpLimitsTest {
             for (RawHttpClient client : clients) {
                 client.close();
             }
-            await().until(() -> server.server.parts.connections().isEmpty());
+            await().until(() -> server.server.parts.connections(), seen -> seen.isEmpty());
             RawHttpClient again = server.connect().ask("GET", "/t/big?bytes=16000000");
             assertThat(again.response().body()).hasSize(16_000_000);
         }

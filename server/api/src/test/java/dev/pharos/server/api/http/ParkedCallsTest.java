@@ -34,9 +34,9 @@ final class ParkedCallsTest {
                     clients.get(i).reset();
                 }
             }
-            await().until(() -> server.gone.get() == MANY);
+            await().until(() -> server.gone.get(), seen -> seen == MANY);
             assertThat(server.parked).isEmpty();
-            await().until(() -> server.server.parts.connections().isEmpty());
+            await().until(() -> server.server.parts.connections(), seen -> seen.isEmpty());
         }
     }
 
@@ -51,7 +51,7 @@ final class ParkedCallsTest {
                 assertThat(clients.get(i).response().body()).isEqualTo("for " + i);
                 clients.get(i).close();
             }
-            await().until(() -> server.server.parts.connections().isEmpty());
+            await().until(() -> server.server.parts.connections(), seen -> seen.isEmpty());
             assertThat(server.gone).hasValue(0);
         }
     }
@@ -63,7 +63,7 @@ final class ParkedCallsTest {
                     server.connect().ask("GET", "/t/park?id=a").ask("GET", "/t/echo?a=1");
             await().until(() -> server.parked.containsKey("a"));
             little.close();
-            await().until(() -> server.gone.get() == 1);
+            await().until(() -> server.gone.get(), seen -> seen == 1);
 
             StringBuilder ahead = new StringBuilder();
             for (int i = 0; i < 20_000; i++) {
@@ -145,7 +145,7 @@ final class ParkedCallsTest {
             RawHttpClient parked = park(server, 1).getFirst();
             server.server.drain(Duration.ofMillis(50));
             assertThat(parked.isEnded()).isTrue();
-            await().until(() -> server.gone.get() == 1);
+            await().until(() -> server.gone.get(), seen -> seen == 1);
         }
     }
 
@@ -154,7 +154,7 @@ final class ParkedCallsTest {
         for (int i = 0; i < count; i++) {
             clients.add(server.connect().ask("GET", "/t/park?id=" + i));
         }
-        await().until(() -> server.parked.size() == count);
+        await().until(() -> server.parked.size(), seen -> seen == count);
         return clients;
     }
 

@@ -17,7 +17,7 @@ import java.util.Map;
 
 /** HTTP client that sends exactly the bytes that a test gives it. */
 final class RawHttpClient implements AutoCloseable {
-    private static final int TIMEOUT_MILLIS = 300_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
 
     record Response(int status, Map<String, String> headers, String body) {
         boolean closes() {

@@ -25,10 +25,10 @@ final class WrittenBodyTest {
                                 ended.countDown();
                             }
                         });
-        assertThat(body.next().toCompletableFuture().get(5, TimeUnit.MINUTES)).isNotEmpty();
+        assertThat(body.next().toCompletableFuture().get(1, TimeUnit.MINUTES)).isNotEmpty();
 
         body.release();
 
-        assertThat(ended.await(5, TimeUnit.MINUTES)).isTrue();
+        assertThat(ended.await(1, TimeUnit.MINUTES)).isTrue();
     }
 }

@@ -39,7 +39,7 @@ final class LargeWritesTest {
                         writes.add(loop, MEGABYTE, write);
                     }
                 });
-        assertThat(end.await(5, TimeUnit.MINUTES)).isTrue();
+        assertThat(end.await(1, TimeUnit.MINUTES)).isTrue();
         assertThat(loop.submit(() -> List.copyOf(done)).sync().getNow())
                 .startsWith("large", "other", "large", "other", "large");
     }

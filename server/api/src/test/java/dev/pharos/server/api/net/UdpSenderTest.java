@@ -63,7 +63,7 @@ final class UdpSenderTest {
         }
 
         String await() throws Exception {
-            return delivery.get(5, TimeUnit.MINUTES);
+            return delivery.get(1, TimeUnit.MINUTES);
         }
     }
 
@@ -98,8 +98,7 @@ final class UdpSenderTest {
             assertThat(received()).asString(UTF_8).isEqualTo("again");
             assertThat(received()).asString(UTF_8).isEqualTo("again");
             Awaitility.await("the packet is given up")
-                    .atMost(Duration.ofMinutes(5))
-                    .until(() -> hasty.budget().used() == 0);
+                    .until(() -> hasty.budget().used(), seen -> seen == 0);
             assertThat(delivery.delivery).isNotDone();
         }
     }

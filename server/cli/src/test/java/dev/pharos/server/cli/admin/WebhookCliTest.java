@@ -132,12 +132,12 @@ final class WebhookCliTest {
             components
                     .findings()
                     .report(FindingKind.DATABASE_UNUSABLE.at("db").with("reason", "s3cret"));
-            await().atMost(PATIENCE).until(() -> receiver.events().size() >= 5);
+            await().atMost(PATIENCE).until(() -> receiver.events().size(), seen -> seen >= 5);
             client.delete("/v1/ns/instance", instance);
             append(
                     new ReviewCommand.Revise(
                             1, 1, new ChangeRequest.Proposal("s3cret", List.of()), BY));
-            await().atMost(PATIENCE).until(() -> receiver.events().size() >= 7);
+            await().atMost(PATIENCE).until(() -> receiver.events().size(), seen -> seen >= 7);
 
             assertThat(receiver.events())
                     .extracting(
@@ -185,14 +185,14 @@ final class WebhookCliTest {
             publish("", "late", Map.of());
             await().atMost(PATIENCE)
                     .pollInterval(Duration.ofMillis(500))
-                    .until(() -> run("list").text().contains("status 503"));
+                    .until(() -> run("list").text(), seen -> seen.contains("status 503"));
             assertThat(run("test", "late"))
                     .isEqualTo(
                             new Result(
                                     1, "pharos: the test message was not delivered: status 503"));
             receiver.answer(200, "");
             run("change", "late", "--language", "zh");
-            await().atMost(PATIENCE).until(() -> !receiver.events().isEmpty());
+            await().atMost(PATIENCE).until(() -> receiver.events(), seen -> !seen.isEmpty());
 
             assertThat(receiver.messages().getFirst().body())
                     .contains(receiver.events().getFirst().text("id", "none"));
@@ -233,7 +233,7 @@ final class WebhookCliTest {
                                                     runtime.millis()))
                             .toList();
             append(new ConfigCommand.ChangeSet(new TreeMap<>(), steps, 0, runtime.millis()));
-            await().atMost(PATIENCE).until(() -> !receiver.messages().isEmpty());
+            await().atMost(PATIENCE).until(() -> receiver.messages(), seen -> !seen.isEmpty());
             assertThat(receiver.messages().getFirst().body())
                     .contains("Published public/import/d0 by ann")
                     .containsPattern("and [34]\\d\\d more configuration changes");
@@ -248,7 +248,7 @@ final class WebhookCliTest {
             receiver.refuse("casino");
             run("add", "strict", receiver.url("/a"), "--format", "dingtalk", "--events", "config");
             publish("", "casino.example", Map.of());
-            await().atMost(PATIENCE).until(() -> !receiver.messages().isEmpty());
+            await().atMost(PATIENCE).until(() -> receiver.messages(), seen -> !seen.isEmpty());
 
             publish("", "harmless", Map.of());
 
@@ -274,7 +274,7 @@ final class WebhookCliTest {
 
             await().atMost(PATIENCE)
                     .during(Duration.ofSeconds(5))
-                    .until(() -> receiver.messages().size() == 1);
+                    .until(() -> receiver.messages().size(), seen -> seen == 1);
         } finally {
             run("remove", "limited");
         }

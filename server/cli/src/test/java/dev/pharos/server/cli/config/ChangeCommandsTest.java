@@ -141,7 +141,7 @@ final class ChangeCommandsTest {
         CompletableFuture<Result> result =
                 CompletableFuture.supplyAsync(
                         () -> ann("config put a % --wait" + key, file), Thread::startVirtualThread);
-        await().until(() -> content("wait", "a").equals(content));
+        await().until(() -> content("wait", "a"), seen -> seen.equals(content));
         return result;
     }
 
@@ -170,7 +170,9 @@ final class ChangeCommandsTest {
         String key = " --group g --namespace held";
         ann("config gray a % --address 127.0.2.7" + key, write("held", "gray")).exits(0);
         at.poll("127.0.2.7", "held", "a", "gray");
-        await().until(() -> ann("config listeners a" + key).out().contains("127.0.2.7"));
+        await().until(
+                        () -> ann("config listeners a" + key).out(),
+                        seen -> seen.contains("127.0.2.7"));
         String warning = "g/a has a gray release for 127.0.2.7";
 
         assertThat(ann("config put a % --wait" + key, write("held", "2")).exits(1).err())

@@ -76,7 +76,9 @@ final class RemoveUnconfirmedCliTest {
         assertThat(run("remove-unconfirmed", "--json"))
                 .isEqualTo("0 {\"removed\":1,\"silentNodes\":[],\"olderNodes\":[]}");
 
-        await().until(() -> !get("/actuator/health").contains("instances-unconfirmed"));
+        await().until(
+                        () -> get("/actuator/health"),
+                        seen -> !seen.contains("instances-unconfirmed"));
         assertThat(run("history", "orders"))
                 .containsPattern(" removed .* an operator has removed")
                 .containsPattern(" unconfirmed .* " + BROKE)

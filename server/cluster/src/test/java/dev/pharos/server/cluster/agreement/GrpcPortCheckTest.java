@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +29,7 @@ final class GrpcPortCheckTest {
 
             int port = cluster.grpcPort(1);
             for (Findings findings : List.of(atFirst, atSecond)) {
-                await().atMost(Duration.ofMinutes(5)).until(() -> !findings.now().isEmpty());
+                await().until(() -> findings.now(), seen -> !seen.isEmpty());
                 assertThat(findings.now())
                         .extracting(Finding::cause)
                         .containsExactly(
@@ -41,8 +40,7 @@ final class GrpcPortCheckTest {
                                         .cause());
             }
             try (ServerSocket _ = new ServerSocket(port, 9, InetAddress.getLoopbackAddress())) {
-                await().atMost(Duration.ofMinutes(5))
-                        .until(() -> atFirst.now().isEmpty() && atSecond.now().isEmpty());
+                await().until(() -> atFirst.now().isEmpty() && atSecond.now().isEmpty());
             }
         }
     }

@@ -51,7 +51,9 @@ final class ClusterCheckTest {
         start(1, "b", cluster.list(0, 1, 2));
 
         assertThat(awaitFinding(one, "entry-refused").place()).startsWith("127.0.0.1:");
-        await().until(() -> one.refusal().endsWith("`pharos cluster form --without 127.0.0.1:3`"));
+        await().until(
+                        () -> one.refusal(),
+                        seen -> seen.endsWith("`pharos cluster form --without 127.0.0.1:3`"));
         start(2, "c", cluster.list(0, 1, 2));
         awaitNone(one);
     }
@@ -89,11 +91,8 @@ final class ClusterCheckTest {
                     .contains(entry(13, newer), "version 99");
             assertThat(awaitFinding(one, "entry-unresolved").place()).isEqualTo(unknown);
             await().until(
-                            () ->
-                                    findings(one)
-                                            .contains(
-                                                    FindingKind.ENTRY_SILENT.at(
-                                                            entry(11, silent))));
+                            () -> findings(one),
+                            seen -> seen.contains(FindingKind.ENTRY_SILENT.at(entry(11, silent))));
             assertThat(one.refusal())
                     .contains("install the same release")
                     .doesNotContain("start them");

@@ -97,10 +97,12 @@ final class ClusterMembershipTest {
     @Test
     void keepsTheLastStatusOfALostNode() throws IOException {
         List<TestNode> all = startThree();
-        await().until(() -> seen(all.get(0), 2).status().isPresent());
+        await().until(() -> seen(all.get(0), 2).status(), observed -> observed.isPresent());
 
         testCluster.stop(all.get(2));
-        await().until(() -> seen(all.get(0), 2).liveness() == PeerLiveness.SUSPECT);
+        await().until(
+                        () -> seen(all.get(0), 2).liveness(),
+                        observed -> observed == PeerLiveness.SUSPECT);
 
         ClusterView.RaftStatus last = seen(all.get(0), 2).status().orElseThrow();
         assertThat(last.role()).isEqualTo(RaftRole.UNKNOWN);
@@ -113,26 +115,17 @@ final class ClusterMembershipTest {
         List<TestNode> all = startThree();
 
         await().until(
-                        () ->
-                                all.get(0)
-                                        .membership()
-                                        .peerMemoryLimits()
-                                        .equals(TestCluster.memory("b")));
+                        () -> all.get(0).membership().peerMemoryLimits(),
+                        observed -> observed.equals(TestCluster.memory("b")));
         await().until(
-                        () ->
-                                all.get(2)
-                                        .membership()
-                                        .peerMemoryLimits()
-                                        .equals(TestCluster.memory("a")));
+                        () -> all.get(2).membership().peerMemoryLimits(),
+                        observed -> observed.equals(TestCluster.memory("a")));
 
         testCluster.stop(all.get(1));
         await().during(Duration.ofSeconds(3)) // longer than a report is valid
                 .until(
-                        () ->
-                                all.get(0)
-                                        .membership()
-                                        .peerMemoryLimits()
-                                        .equals(TestCluster.memory("b")));
+                        () -> all.get(0).membership().peerMemoryLimits(),
+                        observed -> observed.equals(TestCluster.memory("b")));
     }
 
     private static ClusterView.Node seen(TestNode by, int place) {
@@ -186,7 +179,7 @@ final class ClusterMembershipTest {
     void refusesToMergeNodesWithData() throws IOException {
         String list = testCluster.list(0, 1);
         TestNode one = testCluster.start(0, "a", list, true);
-        await().until(() -> one.cluster().isPresent());
+        await().until(() -> one.cluster(), observed -> observed.isPresent());
 
         assertThatThrownBy(() -> testCluster.start(1, "b", list, true))
                 .hasMessageContaining("already has its own data")
@@ -220,8 +213,8 @@ final class ClusterMembershipTest {
     void refusesToMergeClusters() throws IOException {
         TestNode one = testCluster.start(0, "a", testCluster.list(0), true);
         TestNode two = testCluster.start(1, "b", testCluster.list(1), true);
-        await().until(() -> one.cluster().isPresent());
-        await().until(() -> two.cluster().isPresent());
+        await().until(() -> one.cluster(), observed -> observed.isPresent());
+        await().until(() -> two.cluster(), observed -> observed.isPresent());
 
         TestNode newcomer = testCluster.start(2, "c", testCluster.list(0, 1, 2));
         testCluster.write(0, testCluster.list(0, 1, 2));
@@ -319,7 +312,7 @@ final class ClusterMembershipTest {
         TestNode fourth = testCluster.start(3, "d", testCluster.list(1, 3));
 
         awaitVoters(List.of(all.get(0), fourth), "a", "b", "c", "d");
-        await().until(() -> fourth.stateFile().content().known().size() == 4);
+        await().until(() -> fourth.stateFile().content().known().size(), observed -> observed == 4);
     }
 
     @Test
@@ -332,15 +325,15 @@ final class ClusterMembershipTest {
                                 assertThat(preview(all.get(0), Optional.empty()).get(2))
                                         .endsWith("a new node has become a voting member"));
         awaitObstacle(all.get(0), FindingKind.REPLACEMENT_AWAITED);
-        await().during(Duration.ofSeconds(1)).until(() -> all.get(0).voters().size() == 3);
+        await().during(Duration.ofSeconds(1))
+                .until(() -> all.get(0).voters().size(), observed -> observed == 3);
 
         TestNode fourth = testCluster.start(3, "d", testCluster.list(0, 1, 3));
         awaitVoters(List.of(all.get(0), fourth), "a", "b", "d");
         assertThat(all.get(0).group().done()).endsWith("add d", "remove c");
         await().until(
-                        () ->
-                                all.get(2).stateFile().content().stage()
-                                        == ClusterStateFile.Stage.REMOVED);
+                        () -> all.get(2).stateFile().content().stage(),
+                        observed -> observed == ClusterStateFile.Stage.REMOVED);
         assertThat(old.view().now().refusal().orElseThrow().message()).contains("was removed");
 
         testCluster.stop(all.get(2));
@@ -350,7 +343,7 @@ final class ClusterMembershipTest {
 
         testCluster.write(1, testCluster.list(0, 1, 2, 3));
         awaitVoters(List.of(again), "a", "b", "c", "d");
-        await().until(() -> again.membership().removedReason().isEmpty());
+        await().until(() -> again.membership().removedReason(), observed -> observed.isEmpty());
     }
 
     @Test
@@ -370,7 +363,8 @@ final class ClusterMembershipTest {
                                                 "only 1 of the 2 members would be running, which is"
                                                         + " not a majority; start the stopped"
                                                         + " members first"));
-        await().during(Duration.ofSeconds(1)).until(() -> all.get(0).voters().size() == 3);
+        await().during(Duration.ofSeconds(1))
+                .until(() -> all.get(0).voters().size(), observed -> observed == 3);
     }
 
     @Test
@@ -388,8 +382,9 @@ final class ClusterMembershipTest {
                                                                 "127.0.0.1:2 cannot join because it"
                                                                         + " runs an earlier")));
         awaitObstacle(one, FindingKind.RELEASE_TOO_EARLY);
-        await().until(() -> earlier.group().done().contains("join"));
-        await().during(Duration.ofSeconds(1)).until(() -> one.voters().size() == 1);
+        await().until(() -> earlier.group().done(), observed -> observed.contains("join"));
+        await().during(Duration.ofSeconds(1))
+                .until(() -> one.voters().size(), observed -> observed == 1);
 
         one.membership().requireLevel(FeatureLevel.CURRENT::number);
         awaitVoters(List.of(one, earlier), "a", "b");
@@ -448,7 +443,9 @@ final class ClusterMembershipTest {
     @Test
     void previewsAWipedMemberInOneLine() throws IOException {
         List<TestNode> all = startThree();
-        await().until(() -> all.get(1).stateFile().content().known().size() == 3);
+        await().until(
+                        () -> all.get(1).stateFile().content().known().size(),
+                        observed -> observed == 3);
         testCluster.stop(all.get(0));
         testCluster.stop(all.get(2));
         testCluster.wipe(2);
@@ -505,7 +502,9 @@ final class ClusterMembershipTest {
 
         Files.delete(inTheWay);
 
-        await().until(() -> unable.stateFile().content().known().containsKey(new NodeId("d")));
+        await().until(
+                        () -> unable.stateFile().content().known(),
+                        observed -> observed.containsKey(new NodeId("d")));
         assertThat(unable.membership().view().now().refusal()).isEmpty();
     }
 
@@ -588,13 +587,13 @@ final class ClusterMembershipTest {
         await().until(
                         () ->
                                 one.membership()
-                                                .currentStatus()
-                                                .observation()
-                                                .own()
-                                                .seeds()
-                                                .seeds()
-                                                .size()
-                                        == 2);
+                                        .currentStatus()
+                                        .observation()
+                                        .own()
+                                        .seeds()
+                                        .seeds()
+                                        .size(),
+                        observed -> observed == 2);
         assertThat(one.voters()).contains(three.id());
         await().untilAsserted(
                         () ->
@@ -651,10 +650,11 @@ final class ClusterMembershipTest {
         awaitVoters(all, "a", "b", "c");
         for (TestNode testNode : all) {
             await().until(
-                            () ->
-                                    testNode.stateFile().content().stage()
-                                            == ClusterStateFile.Stage.MEMBER);
-            await().until(() -> testNode.stateFile().content().known().size() == 3);
+                            () -> testNode.stateFile().content().stage(),
+                            observed -> observed == ClusterStateFile.Stage.MEMBER);
+            await().until(
+                            () -> testNode.stateFile().content().known().size(),
+                            observed -> observed == 3);
         }
         return all;
     }

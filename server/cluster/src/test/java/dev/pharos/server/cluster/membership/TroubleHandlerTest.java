@@ -62,8 +62,8 @@ final class TroubleHandlerTest {
                             () ->
                                     node.membership()
                                             .troubleOf(other.node.id())
-                                            .filter(trouble -> trouble.kind() == kind)
-                                            .isPresent());
+                                            .filter(trouble -> trouble.kind() == kind),
+                            seen -> seen.isPresent());
         }
 
         @Override
@@ -147,7 +147,7 @@ final class TroubleHandlerTest {
         SickNode own = nodes.getLast();
         var maintenance =
                 ClusterMaintenance.open(cluster.runtime(), own.node.membership(), own.handler, own);
-        await().until(() -> maintenance.majorityWarning().isEmpty());
+        await().until(() -> maintenance.majorityWarning(), seen -> seen.isEmpty());
 
         nodes.get(1).disk = DISK_FULL;
         own.awaitTrouble(nodes.get(1), NodeTrouble.Kind.LOG);

@@ -120,7 +120,7 @@ final class ClusterClientsTest {
                         new ClientDirectory.Relocation(address(3), address(1), 2));
 
         await("a node that answers late is not counted")
-                .until(() -> now(whole.getFirst().relocate(plan)) == 6);
+                .until(() -> now(whole.getFirst().relocate(plan)), seen -> seen == 6);
         assertThat(now(whole.get(1).local().relocate(plan))).isEqualTo(4);
     }
 
@@ -182,13 +182,13 @@ final class ClusterClientsTest {
                                 Duration.ofSeconds(5));
 
         assertThat(answer)
-                .failsWithin(Duration.ofMinutes(5))
+                .failsWithin(Duration.ofMinutes(1))
                 .withThrowableOfType(ExecutionException.class)
                 .withCauseInstanceOf(FaultException.class);
     }
 
     private static <T> T now(CompletionStage<T> stage) {
-        return stage.toCompletableFuture().orTimeout(5, TimeUnit.MINUTES).join();
+        return stage.toCompletableFuture().orTimeout(1, TimeUnit.MINUTES).join();
     }
 
     private static ClientDirectory.PushReport pushed(int node) {

@@ -91,7 +91,7 @@ final class DiskSpaceGuardTest {
         Thread room = new Thread(log::spaceAvailable);
         synchronized (availability) {
             room.start();
-            await().until(() -> room.getState() == Thread.State.BLOCKED);
+            await().until(() -> room.getState(), seen -> seen == Thread.State.BLOCKED);
             log.diskFull(full);
         }
         room.join();

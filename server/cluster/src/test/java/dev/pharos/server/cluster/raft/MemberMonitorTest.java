@@ -42,8 +42,8 @@ final class MemberMonitorTest {
                                             .transport()
                                             .barriers()
                                             .latest()
-                                            .filter(one -> one.startMillis() > since)
-                                            .isPresent());
+                                            .filter(one -> one.startMillis() > since),
+                            seen -> seen.isPresent());
         }
     }
 
@@ -57,9 +57,9 @@ final class MemberMonitorTest {
         try {
             answer(leader.log().append(remove("stalls")));
             answer(leader.log().append(remove("missed")));
-            await().until(() -> follower.log().lagBehindLeader().isPresent());
+            await().until(() -> follower.log().lagBehindLeader(), seen -> seen.isPresent());
             group.hub().isolate(follower.id());
-            await().until(() -> follower.log().lagBehindLeader().isEmpty());
+            await().until(() -> follower.log().lagBehindLeader(), seen -> seen.isEmpty());
             assertThat(health.outdatedReason()).isPresent();
         } finally {
             stall.complete(null);
@@ -76,7 +76,8 @@ final class MemberMonitorTest {
         follower.log().member().orElseThrow().checkLeaderEvery(Duration.ofMinutes(1));
         await().until(() -> follower.leader().isPresent() && health.freshness().isCurrent());
         group.hub().isolate(follower.id());
-        await().atMost(Duration.ofSeconds(30)).until(() -> health.outdatedReason().isPresent());
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> health.outdatedReason(), seen -> seen.isPresent());
         group.hub().heal();
         await().until(() -> health.freshness().isCurrent());
     }

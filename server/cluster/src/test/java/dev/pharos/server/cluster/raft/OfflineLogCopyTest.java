@@ -49,7 +49,9 @@ final class OfflineLogCopyTest {
                 answer(group.member(last).log().append(remove("n" + i)));
             }
             for (ThreeMembersInProcess.RunningMember member : group.running()) {
-                await().until(() -> member.recordingState().applied().equals(written));
+                await().until(
+                                () -> member.recordingState().applied(),
+                                seen -> seen.equals(written));
             }
             group.hub().isolate(group.id(last));
             group.member(last).log().appendEmpty(group.member(last).term());

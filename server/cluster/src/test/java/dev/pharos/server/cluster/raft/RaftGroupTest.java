@@ -118,7 +118,7 @@ final class RaftGroupTest {
                         () ->
                                 assertThat(again.recordingState().applied())
                                         .containsExactly("before", "meanwhile"));
-        await().until(() -> again.log().refusal().isEmpty());
+        await().until(() -> again.log().refusal(), seen -> seen.isEmpty());
         answer(again.log().append(remove("after")));
         assertThat(again.recordingState().applied())
                 .containsExactly("before", "meanwhile", "after");
@@ -135,7 +135,7 @@ final class RaftGroupTest {
         int second = group.leader();
         group.kill(second);
         ThreeMembersInProcess.RunningMember last = group.running().getFirst();
-        await().until(() -> last.leader().isEmpty());
+        await().until(() -> last.leader(), seen -> seen.isEmpty());
         long term = last.term();
         for (int i = 0; i < 4; i++) {
             long begun = System.nanoTime();
@@ -167,7 +167,9 @@ final class RaftGroupTest {
         group.hub().isolate(old.id());
         CompletionStage<ConfigOutcome> alone = old.log().append(remove("alone"), Deadline.OPERATOR);
         ThreeMembersInProcess.RunningMember other = group.member((first + 1) % 3);
-        await().until(() -> other.leader().filter(id -> !id.equals(old.id())).isPresent());
+        await().until(
+                        () -> other.leader().filter(id -> !id.equals(old.id())),
+                        seen -> seen.isPresent());
         answer(other.log().append(remove("elsewhere")));
         assertThat(alone.toCompletableFuture()).isNotDone();
         group.hub().heal();
@@ -189,18 +191,15 @@ final class RaftGroupTest {
             full.put(0, disk);
             full.addMembers();
             ThreeMembersInProcess.RunningMember first = full.member(0);
-            await().until(() -> full.leader() == 0);
+            await().until(() -> full.leader(), seen -> seen == 0);
             disk.limit(disk.usedBytes());
             String large = "x".repeat(200_000);
             answer(full.member(1).log().append(remove(large)));
-            await().until(() -> first.log().health().diskTrouble().isPresent());
+            await().until(() -> first.log().health().diskTrouble(), seen -> seen.isPresent());
             answer(first.log().transferLeadership(full.member(1).id()));
             await().until(
-                            () ->
-                                    full.member(1)
-                                            .leader()
-                                            .filter(id -> !id.equals(first.id()))
-                                            .isPresent());
+                            () -> full.member(1).leader().filter(id -> !id.equals(first.id())),
+                            seen -> seen.isPresent());
             answer(full.member(1).log().append(remove("meanwhile")));
             assertThat(fault(first.log().append(remove("no"))))
                     .isInstanceOf(Fault.Unavailable.class);
@@ -209,7 +208,7 @@ final class RaftGroupTest {
                             () ->
                                     assertThat(first.recordingState().applied())
                                             .containsExactly(large, "meanwhile"));
-            await().until(() -> first.log().refusal().isEmpty());
+            await().until(() -> first.log().refusal(), seen -> seen.isEmpty());
             answer(first.log().append(remove("after")));
             assertThat(full.broken()).isEmpty();
         }

@@ -115,7 +115,7 @@ final class RaftLogTest {
                     .allMatch(new Fault.Busy(new Phrase("log", "日志队列"), 4)::equals);
             storage.release();
             for (CompletionStage<ConfigOutcome> reply : replies) {
-                var _ = reply.handle((_, _) -> 0).toCompletableFuture().get(5, TimeUnit.MINUTES);
+                var _ = reply.handle((_, _) -> 0).toCompletableFuture().get(1, TimeUnit.MINUTES);
             }
             assertThat(recordingState.applied()).hasSize(20 - refused.size());
         }
@@ -138,7 +138,7 @@ final class RaftLogTest {
             CompletableFuture<Void> stall = recordingState.stall();
             try {
                 var _ = log.append(remove("a"));
-                await().until(() -> recordingState.applied().contains("a"));
+                await().until(() -> recordingState.applied(), seen -> seen.contains("a"));
                 assertThat(fault(log.barrier())).isInstanceOf(Fault.Unavailable.class);
             } finally {
                 stall.complete(null);
@@ -216,7 +216,7 @@ final class RaftLogTest {
                     .hasOnlyElementsOfType(Fault.OutcomeUnknown.class);
             disk.limit(Long.MAX_VALUE);
             await().untilAsserted(() -> assertThat(recordingState.applied()).hasSize(sent.size()));
-            await().until(() -> log.refusal().isEmpty());
+            await().until(() -> log.refusal(), seen -> seen.isEmpty());
             assertThat(answer(log.append(remove("c"))))
                     .isEqualTo(new ConfigOutcome.Done(sent.size() + 1));
             assertThat(recordingState.applied())
@@ -312,7 +312,7 @@ final class RaftLogTest {
                     .as("the log is shorter than the state")
                     .isEqualTo(before);
             answer(log.append(remove(LARGE)));
-            await().until(() -> recordingState.images() > before);
+            await().until(() -> recordingState.images(), seen -> seen > before);
         }
     }
 

@@ -62,7 +62,7 @@ final class RaftMembersTest {
         assertThat(fault(first.log().append(remove("x"))).fault())
                 .isEqualTo(ThreeMembersInProcess.NOBODY);
         group.found(0);
-        await().until(() -> first.status().role() == RaftRole.LEADER);
+        await().until(() -> first.status().role(), seen -> seen == RaftRole.LEADER);
         AtomicBoolean grown = new AtomicBoolean();
         CompletableFuture<List<String>> writing =
                 CompletableFuture.supplyAsync(() -> writeUntil(grown), first.runtime().tasks());
@@ -72,12 +72,12 @@ final class RaftMembersTest {
             NodeId next = group.id(i);
             group.change(raft -> raft.change(new MembershipChange.Add(next)));
             int size = i + 1;
-            await().until(() -> first.log().group().members().size() == size);
+            await().until(() -> first.log().group().members().size(), seen -> seen == size);
             assertThat(first.log().group().members()).contains(next);
         }
-        await().until(() -> first.recordingState().applied().size() > 10);
+        await().until(() -> first.recordingState().applied().size(), seen -> seen > 10);
         grown.set(true);
-        List<String> written = writing.get(5, TimeUnit.MINUTES);
+        List<String> written = writing.get(1, TimeUnit.MINUTES);
         for (ThreeMembersInProcess.RunningMember member : group.running()) {
             insist(member.log()::barrier);
             assertThat(member.recordingState().applied()).isEqualTo(written);
@@ -96,11 +96,11 @@ final class RaftMembersTest {
         int from = group.leader();
         int to = (from + 1) % 3;
         RaftLog leader = group.member(from).log();
-        await().until(() -> leader.group().members().size() == 3);
+        await().until(() -> leader.group().members().size(), seen -> seen == 3);
 
         answer(leader.transferLeadership(group.id(to)));
 
-        await().until(() -> group.member(to).status().role() == RaftRole.LEADER);
+        await().until(() -> group.member(to).status().role(), seen -> seen == RaftRole.LEADER);
         assertThat(fault(leader.transferLeadership(group.id(to))).getMessage())
                 .contains(
                         "leadership was not transferred: the node that was asked is no longer the"
@@ -113,7 +113,7 @@ final class RaftMembersTest {
         group.start(0, List.of(group.id(0)));
         group.found(0);
         ThreeMembersInProcess.RunningMember first = group.member(0);
-        await().until(() -> first.status().role() == RaftRole.LEADER);
+        await().until(() -> first.status().role(), seen -> seen == RaftRole.LEADER);
         group.start(1);
         CompletableFuture<Void> added = CompletableFuture.completedFuture(null);
         while (first.log().group().members().size() == 1) {
@@ -127,7 +127,7 @@ final class RaftMembersTest {
             Thread.onSpinWait();
         }
         group.hub().isolate(group.id(1));
-        await().until(() -> first.status().role() == RaftRole.CANDIDATE);
+        await().until(() -> first.status().role(), seen -> seen == RaftRole.CANDIDATE);
         group.hub().heal();
         answer(group.member(group.leader()).log().append(remove("after")));
         assertThat(first.log().group().members()).containsExactly(group.id(0), group.id(1));
@@ -142,7 +142,7 @@ final class RaftMembersTest {
         group.start(1);
         List<Runnable> answers =
                 group.hub().holdAnswers(group.id(1), group.id(0), "AppendEntriesRequest");
-        await().until(() -> group.member(0).status().role() == RaftRole.LEADER);
+        await().until(() -> group.member(0).status().role(), seen -> seen == RaftRole.LEADER);
         RaftLog leader = group.member(0).log();
         answer(leader.append(remove("before")));
         insist(leader::barrier);
@@ -192,10 +192,10 @@ final class RaftMembersTest {
                                 assertThat(back.recordingState().applied())
                                         .isEqualTo(leader.recordingState().applied()));
         assertThat(back.recordingState().restored()).as("lines from a snapshot").isGreaterThan(100);
-        await().until(() -> back.log().refusal().isEmpty());
+        await().until(() -> back.log().refusal(), seen -> seen.isEmpty());
         answer(back.log().append(remove("after")));
         assertThat(back.recordingState().applied()).endsWith("n299", "after");
-        await().until(() -> back.leader().isPresent());
+        await().until(() -> back.leader(), seen -> seen.isPresent());
         assertThat(back.status().role()).isNotIn(RaftRole.NONE, RaftRole.LEARNER);
 
         answer(back.log().takeSnapshot());
@@ -219,7 +219,8 @@ final class RaftMembersTest {
                 group.hub().holdAnswers(group.id(2), group.id(1), "InstallSnapshotRequest");
         answer(group.member(0).log().transferLeadership(group.id(1)));
         // Read barriers also send heartbeats, so the number of held answers varies.
-        await("answers to the probe and to a heartbeat").until(() -> appends.size() >= 2);
+        await("answers to the probe and to a heartbeat")
+                .until(() -> appends.size(), seen -> seen >= 2);
 
         for (int i = 0; i < 2; i++) { // the second snapshot cuts the log
             answer(leader.append(remove("n" + i)));
@@ -228,14 +229,14 @@ final class RaftMembersTest {
         // The first answer refuses the probe. Hold it until a refused heartbeat has started the
         // snapshot transfer.
         appends.stream().skip(1).forEach(Runnable::run);
-        await().until(() -> behind.restored() > 0);
+        await().until(() -> behind.restored(), seen -> seen > 0);
         appends.getFirst().run();
         group.hub().heal();
         appends.forEach(Runnable::run);
         transfers.forEach(Runnable::run);
 
         answer(leader.append(remove("after")));
-        await().until(() -> behind.applied().contains("after"));
+        await().until(() -> behind.applied(), seen -> seen.contains("after"));
 
         // Otherwise the leader would wait an election timeout for a successor when it is closed.
         group.change(raft -> raft.change(new MembershipChange.Remove(group.id(0))));
@@ -261,7 +262,7 @@ final class RaftMembersTest {
         try {
             group.start(away);
             ThreeMembersInProcess.RunningMember back = group.member(away);
-            await().until(() -> countFailed(lines) > 1);
+            await().until(() -> countFailed(lines), seen -> seen > 1);
             assertThat(Path.of(snapshots, "temp")).as("it takes no room").doesNotExist();
             await().until(
                             () ->
@@ -270,8 +271,8 @@ final class RaftMembersTest {
                                             .filter(
                                                     fault ->
                                                             fault.message()
-                                                                    .contains("is catching up"))
-                                            .isPresent());
+                                                                    .contains("is catching up")),
+                            seen -> seen.isPresent());
             assertThat(back.recordingState().applied()).isEmpty();
             assertThat(run("mount", "-o", "remount,size=4m", snapshots)).isZero();
             await().untilAsserted(
@@ -279,7 +280,7 @@ final class RaftMembersTest {
                                     assertThat(back.recordingState().applied())
                                             .isEqualTo(leader.recordingState().applied()));
             assertThat(back.recordingState().restored()).isPositive();
-            await().until(() -> back.log().refusal().isEmpty());
+            await().until(() -> back.log().refusal(), seen -> seen.isEmpty());
             answer(back.log().append(remove("after")));
             group.kill(away);
         } finally {
@@ -310,13 +311,13 @@ final class RaftMembersTest {
         int leader = group.leader();
         int out = group.follower();
         group.change(raft -> raft.change(new MembershipChange.Remove(group.id(out))));
-        await().until(() -> group.member(leader).log().group().members().size() == 2);
+        await().until(() -> group.member(leader).log().group().members().size(), seen -> seen == 2);
         assertThat(group.member(leader).log().group().members()).doesNotContain(group.id(out));
         group.kill(out);
         answer(group.member(leader).log().append(remove("two")));
         group.start(out);
         group.change(raft -> raft.change(new MembershipChange.Add(group.id(out))));
-        await().until(() -> group.member(out).status().role() == RaftRole.FOLLOWER);
+        await().until(() -> group.member(out).status().role(), seen -> seen == RaftRole.FOLLOWER);
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /** Results of a log's replies. */
 public final class ReplyAssertions {
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private ReplyAssertions() {}
 

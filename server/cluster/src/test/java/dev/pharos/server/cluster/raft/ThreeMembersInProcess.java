@@ -104,7 +104,7 @@ public final class ThreeMembersInProcess implements AutoCloseable {
     static ThreeMembersInProcess steady(Path folder, RaftSettings.SnapshotPolicy due) {
         ThreeMembersInProcess group = new ThreeMembersInProcess(folder, due, STEADY);
         group.addMembers();
-        await().until(() -> group.leader() == 0);
+        await().until(() -> group.leader(), seen -> seen == 0);
         return group;
     }
 
@@ -113,7 +113,7 @@ public final class ThreeMembersInProcess implements AutoCloseable {
         start(0, List.of(id(0)));
         found(0);
         RunningMember first = member(0);
-        await().until(() -> first.leader().isPresent());
+        await().until(() -> first.leader(), seen -> seen.isPresent());
         for (int i = 1; i < 3; i++) {
             start(i);
             NodeId next = id(i);

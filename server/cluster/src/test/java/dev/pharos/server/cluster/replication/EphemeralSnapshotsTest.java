@@ -156,7 +156,7 @@ final class EphemeralSnapshotsTest {
         EphemeralSnapshots snapshots = EphemeralSnapshots.start(runtime, file, half);
         CompletableFuture<Void> look = half.hold();
         Thread writing = Thread.ofPlatform().start(() -> half.change(1));
-        await().until(() -> half.pictures.get() == 1);
+        await().until(() -> half.pictures.get(), observed -> observed == 1);
         Thread ending = Thread.ofPlatform().start(snapshots::close);
         await().until(
                         () ->

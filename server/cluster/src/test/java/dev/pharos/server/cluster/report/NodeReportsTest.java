@@ -81,7 +81,7 @@ final class NodeReportsTest {
         NodeReports reports = reports(Duration.ofSeconds(1));
         receive(reports, NEWCOMER);
 
-        await().until(() -> reports.of(NEWCOMER).isEmpty());
+        await().until(() -> reports.of(NEWCOMER), seen -> seen.isEmpty());
         await().until(() -> isKept(reports));
     }
 
@@ -133,7 +133,7 @@ final class NodeReportsTest {
         Duration fresh = Duration.ofSeconds(1);
         NodeReports reports = reports(fresh);
         fill(reports);
-        await().until(() -> reports.of(new NodeId("n" + (KEPT_MAX - 1))).isEmpty());
+        await().until(() -> reports.of(new NodeId("n" + (KEPT_MAX - 1))), seen -> seen.isEmpty());
 
         await().until(() -> isKept(reports));
     }

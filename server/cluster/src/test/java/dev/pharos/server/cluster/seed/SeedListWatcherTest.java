@@ -133,14 +133,14 @@ final class SeedListWatcherTest {
                         new SeedListReader(location, 8848, 0, Optional.empty(), _ -> found.get()));
         seedWatcher.start(() -> {});
         found.set(List.of("10.0.0.1", "10.0.0.2"));
-        await().until(() -> seedWatcher.current().seeds().seeds().size() == 2);
+        await().until(() -> seedWatcher.current().seeds().seeds().size(), seen -> seen == 2);
 
         found.set(List.of());
-        await().until(() -> seedWatcher.current().problem().isPresent());
+        await().until(() -> seedWatcher.current().problem(), seen -> seen.isPresent());
         assertThat(seedWatcher.current().seeds()).hasToString("10.0.0.1:8850,10.0.0.2:8850");
 
         found.set(List.of("10.0.0.1"));
-        await().until(() -> seedWatcher.current().seeds().seeds().size() == 1);
+        await().until(() -> seedWatcher.current().seeds().seeds().size(), seen -> seen == 1);
         assertThat(seedWatcher.current().problem()).isEmpty();
     }
 

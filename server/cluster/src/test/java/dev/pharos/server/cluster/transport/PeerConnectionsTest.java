@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class PeerConnectionsTest {
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration PING = Duration.ofMillis(50);
 
     /** Silence limit for tests in which no node falls silent. */
@@ -113,7 +113,7 @@ final class PeerConnectionsTest {
         one.setTargets(List.of(at(two)));
 
         String where = at(two).entry().toString();
-        await().until(() -> one.meter().roundTrips().containsKey(where));
+        await().until(() -> one.meter().roundTrips(), seen -> seen.containsKey(where));
         assertThat(two.meter().roundTrips()).isEmpty();
     }
 
@@ -215,7 +215,7 @@ final class PeerConnectionsTest {
         PeerConnections one = node("one", 1);
         one.setTargets(List.of(at(one)));
 
-        await().until(() -> one.status().getFirst().handshake().isPresent());
+        await().until(() -> one.status().getFirst().handshake(), seen -> seen.isPresent());
         PeerStatus status = one.status().getFirst();
         assertThat(status.handshake().orElseThrow().isSameRun(greeting("one", 1, Optional.empty())))
                 .isTrue();

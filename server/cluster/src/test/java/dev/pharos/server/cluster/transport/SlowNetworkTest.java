@@ -46,7 +46,9 @@ final class SlowNetworkTest {
                 Thread.startVirtualThread(() -> copy(from, to, Duration.ZERO));
                 Thread.startVirtualThread(() -> copy(to, from, DELAY));
 
-                await().until(() -> one.status().getFirst().problem().equals(PeerProblem.SLOW));
+                await().until(
+                                () -> one.status().getFirst().problem(),
+                                seen -> seen.equals(PeerProblem.SLOW));
                 assertThat(one.reaches(new NodeId("two"))).isTrue();
             }
         }

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.server.api.grpc.RpcProbe;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,8 +46,7 @@ final class FindingNamesTest {
                     "namespaceId=dev&serviceName=s&ip=127.0.0.1&port=80",
                     "accessToken",
                     admin);
-            await().atMost(Duration.ofMinutes(5))
-                    .until(() -> get(node, HEALTH, admin).contains("cipher-merger"));
+            await().until(() -> get(node, HEALTH, admin), seen -> seen.contains("cipher-merger"));
 
             assertThat(get(node, CLUSTER, admin)).contains("cipher-merger");
             for (String path : List.of(HEALTH, CLUSTER)) {
@@ -90,8 +88,7 @@ final class FindingNamesTest {
                     {"listen": true, "configListenContexts":
                      [{"dataId": "a", "group": "G", "tenant": "staging", "md5": ""}]}
                     """);
-            await().atMost(Duration.ofMinutes(5))
-                    .untilAsserted(
+            await().untilAsserted(
                             () -> {
                                 node.ask("GET", read + "staging", "", "X-Real-IP", "127.0.0.2");
                                 node.ask("POST", instance, "");
@@ -108,8 +105,7 @@ final class FindingNamesTest {
             listener.close();
             node.ask("DELETE", instance, "");
             // Shorter than the five minutes after which a reader is forgotten anyway.
-            await().atMost(Duration.ofMinutes(2))
-                    .untilAsserted(
+            await().untilAsserted(
                             () -> {
                                 node.ask("GET", read + "n-17", "", "X-Real-IP", "127.0.0.2");
                                 assertThat(get(node, HEALTH, admin)).doesNotContain(NAME_USED);

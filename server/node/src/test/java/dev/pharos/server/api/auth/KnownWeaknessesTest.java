@@ -138,10 +138,8 @@ final class KnownWeaknessesTest {
         }
         await("a guess soon enough after the last one")
                 .until(
-                        () ->
-                                node.ask("POST", "/v1/auth/login", guess)
-                                        .body()
-                                        .contains("try again in"));
+                        () -> node.ask("POST", "/v1/auth/login", guess).body(),
+                        seen -> seen.contains("try again in"));
     }
 
     @Test

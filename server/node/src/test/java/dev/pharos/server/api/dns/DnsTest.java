@@ -23,7 +23,6 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -244,8 +243,7 @@ final class DnsTest {
                                 zone,
                                 results::add)) {
             String answer =
-                    await().atMost(Duration.ofMinutes(1))
-                            .ignoreException(ConnectException.class)
+                    await().ignoreException(ConnectException.class)
                             .until(() -> text(list.toURL().openStream()), _ -> true);
             assertThat(answer).contains("DEFAULT_GROUP@@web");
             assertThat(results).contains(Responder.DROPPED);

@@ -176,7 +176,7 @@ final class CatchingUpNodeTest {
         assertThat(subscribe(client, "alive").number("resultCode", 0)).isEqualTo(200);
         assertThat(node.status("DELETE", "/nacos/v1/ns/instance" + service)).isEqualTo("200 ok");
         // The first push may contain the current list.
-        await().until(() -> hosts(client.next()).isEmpty());
+        await().until(() -> hosts(client.next()), seen -> seen.isEmpty());
     }
 
     private static List<JsonObject> hosts(Payload push) {

@@ -63,11 +63,11 @@ final class LoaderTest {
         node.http("GET", LOADER + "reloadCurrent?count=0");
         assertThat(moving.next().type()).isEqualTo("ConnectResetRequest");
         moving.close();
-        await().until(() -> current().names().isEmpty());
+        await().until(() -> current().names(), seen -> seen.isEmpty());
         provider("10.7.0.2").close();
 
         String list = "/nacos/v1/ns/instance/list?serviceName=orders";
-        await().until(() -> !node.http("GET", list).contains("10.7.0.2"));
+        await().until(() -> node.http("GET", list), seen -> !seen.contains("10.7.0.2"));
         assertThat(node.http("GET", list)).contains("10.7.0.1");
     }
 

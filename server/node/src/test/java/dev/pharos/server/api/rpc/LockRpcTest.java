@@ -84,7 +84,7 @@ final class LockRpcTest {
         assertThat(position(staying, "closed", "dan")).isEqualTo(2);
         owned(staying, "CANCEL_WAIT", "closed", "cat");
         leaving.close();
-        await().until(() -> position(staying, "closed", "dan") == 0);
+        await().until(() -> position(staying, "closed", "dan"), seen -> seen == 0);
         assertThat(owned(node.client(SETUP), "RELEASE", "closed", "ann").flag("success", false))
                 .isTrue();
     }

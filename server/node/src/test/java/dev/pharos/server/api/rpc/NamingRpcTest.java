@@ -95,11 +95,11 @@ final class NamingRpcTest {
                 .until(
                         () ->
                                 RpcNode.body(client.next())
-                                                .object("serviceInfo")
-                                                .orElseThrow()
-                                                .objects("hosts")
-                                                .size()
-                                        == 301);
+                                        .object("serviceInfo")
+                                        .orElseThrow()
+                                        .objects("hosts")
+                                        .size(),
+                        seen -> seen == 301);
     }
 
     @Test

@@ -58,7 +58,9 @@ final class RequestRetriesTest {
         assertThat(send(go, "registerInstance", "too-large", "x".repeat(3 << 20))).isEqualTo(503);
         assertThat(node.metrics()).contains("\"connectionBasedClientCount\":2");
 
-        await().until(() -> node.metrics().contains("\"connectionBasedClientCount\":1"));
+        await().until(
+                        () -> node.metrics(),
+                        seen -> seen.contains("\"connectionBasedClientCount\":1"));
     }
 
     private boolean isListed(String service) {

@@ -115,9 +115,8 @@ final class AuditTrailTest {
                 .contains("the change was made", "audit entry");
         troubles.clear();
         await().until(
-                        () ->
-                                node.answer("GET", "/v3/admin/ops/request?id=1", "")
-                                        .contains("\"status\":\"PUBLISHED\""));
+                        () -> node.answer("GET", "/v3/admin/ops/request?id=1", ""),
+                        seen -> seen.contains("\"status\":\"PUBLISHED\""));
         assertThat(trail()).containsOnlyOnce("publish request=1");
     }
 

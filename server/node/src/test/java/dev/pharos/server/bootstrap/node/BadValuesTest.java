@@ -68,7 +68,7 @@ final class BadValuesTest {
         CompletableFuture<String> answer =
                 http.sendAsync(poll).thenApply(got -> got.statusCode() + " " + got.body());
         assertThat(post(CONFIGS, "dataId=d&group=g&content=a")).startsWith("200");
-        assertThat(answer.orTimeout(5, TimeUnit.MINUTES).join()).startsWith("200 d%02g");
+        assertThat(answer.orTimeout(1, TimeUnit.MINUTES).join()).startsWith("200 d%02g");
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Metrics for Prometheus as a node serves them over HTTP. */
 final class MetricsTest {
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String METRICS = "/actuator/prometheus";
     private static final Settings STANDARD = Settings.standard();
 

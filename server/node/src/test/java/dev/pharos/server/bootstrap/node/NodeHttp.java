@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The HTTP client with which the tests of this module call a node on this machine. */
 public final class NodeHttp implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final HttpClient http = HttpClient.newHttpClient();
 

@@ -119,8 +119,7 @@ final class HistoryCatchUpTest {
 
         /** A node that has caught up refuses commands until its next sample shows that. */
         private void publish(ConfigCommand command) {
-            await().atMost(Duration.ofMinutes(3))
-                    .pollDelay(Duration.ZERO)
+            await().pollDelay(Duration.ZERO)
                     .pollInSameThread()
                     .ignoreExceptionsMatching(
                             failure ->
@@ -162,7 +161,7 @@ final class HistoryCatchUpTest {
     void newAndReturningNodesReceiveTheWholeHistory() throws Exception {
         Inside first = new Inside(leading);
         first.log.group().bootstrap();
-        await().until(() -> first.status().role() == RaftRole.LEADER);
+        await().until(() -> first.status().role(), seen -> seen == RaftRole.LEADER);
         first.publish(0, ROUND);
         Inside second = new Inside(late);
         second.log.group().join();

@@ -109,7 +109,7 @@ final class HistoryCrashTest {
         }
 
         void apply(ConfigCommand command) throws Exception {
-            log.append(command).toCompletableFuture().get(5, TimeUnit.MINUTES);
+            log.append(command).toCompletableFuture().get(1, TimeUnit.MINUTES);
         }
 
         /** Checks that each history row has its body and the newest rows are not lost. */

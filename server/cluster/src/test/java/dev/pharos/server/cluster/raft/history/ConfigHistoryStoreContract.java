@@ -136,7 +136,7 @@ final class ConfigHistoryStoreContract {
             done.set(true);
         }
         for (CompletableFuture<Void> reader : readers) {
-            reader.get(5, TimeUnit.MINUTES);
+            reader.get(1, TimeUnit.MINUTES);
         }
     }
 

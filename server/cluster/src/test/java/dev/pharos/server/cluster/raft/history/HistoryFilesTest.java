@@ -246,7 +246,7 @@ final class HistoryFilesTest {
         assertThat(text(files, 1)).as("reads go on meanwhile").isEqualTo(TEXT + 0);
         assertThat(writer).isNotDone();
         disk.full = false;
-        writer.get(5, TimeUnit.MINUTES);
+        writer.get(1, TimeUnit.MINUTES);
         assertThat(heard).containsExactly("gone", "back");
         assertThat(historyFixture.contents("d").getFirst()).isEqualTo(TEXT + (ROWS - 1));
     }
@@ -261,7 +261,7 @@ final class HistoryFilesTest {
                         () -> new HistoryFixture(files).apply(HistoryFixture.publish("d", "waits")),
                         Thread.ofPlatform()::start);
         files.close();
-        writer.get(5, TimeUnit.MINUTES);
+        writer.get(1, TimeUnit.MINUTES);
     }
 
     private HistoryFiles open() throws IOException {

@@ -40,13 +40,14 @@ final class ElectionTimeoutTest {
             group.addMembers();
             ThreeMembersInProcess.RunningMember first = group.member(0);
             answer(first.log().append(remove("before")));
-            await().until(() -> group.leader() == 0);
+            await().until(() -> group.leader(), seen -> seen == 0);
             long term = first.term();
             group.hub().drop(first.id());
             ThreeMembersInProcess.RunningMember second = group.member(1);
             await().atMost(silence.minusSeconds(1))
-                    .until(() -> !second.leader().equals(Optional.of(first.id())));
-            await().atMost(silence.multipliedBy(10)).until(() -> second.leader().isPresent());
+                    .until(() -> second.leader(), seen -> !seen.equals(Optional.of(first.id())));
+            await().atMost(silence.multipliedBy(10))
+                    .until(() -> second.leader(), seen -> seen.isPresent());
             answer(second.log().append(remove("after")));
             assertThat(second.recordingState().applied()).containsExactly("before", "after");
             assertThat(second.term()).isGreaterThan(term);
@@ -66,7 +67,7 @@ final class ElectionTimeoutTest {
             for (int i = 0; i < 3; i++) {
                 group.hub().cut(leader.id(), follower.id());
                 group.hub().notifyReached(follower.id(), leader.id(), false);
-                await().until(() -> follower.leader().isEmpty()); // in pre-vote
+                await().until(() -> follower.leader(), seen -> seen.isEmpty()); // in pre-vote
                 group.hub().heal();
                 group.hub().notifyReached(follower.id(), leader.id(), true);
                 Optional<NodeId> found = await().until(follower::leader, Optional::isPresent);
