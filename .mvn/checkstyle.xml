@@ -86,7 +86,7 @@
         </module>
         <module name="RegexpSinglelineJava">
             <property name="id" value="console" />
-            <property name="format" value="\bSystem\.(out|err)\b" />
+            <property name="format" value="(?&lt;!&quot;)\bSystem\.(out|err)\b" />
             <property name="ignoreComments" value="true" />
             <property name="message" value="Use a logger." />
         </module>

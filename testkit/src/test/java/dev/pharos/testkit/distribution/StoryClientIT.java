@@ -62,18 +62,15 @@ final class StoryClientIT {
         second.unpackedNode().kill();
         UnpackedNode last = two.get(1 - two.indexOf(second.unpackedNode()));
         await().until(() -> last.self().role(), "CANDIDATE"::equals);
-        await().until(
-                        () ->
-                                last.curl()
-                                        .send("POST", "/v1/ns/service", "serviceName", "new")
-                                        .body(),
-                        refusal ->
-                                nodes.others(last).stream()
-                                        .allMatch(
-                                                node ->
-                                                        refusal.contains(
-                                                                node.address()
-                                                                        + " has been unreachable")));
+        for (UnpackedNode killed : nodes.others(last)) {
+            String reason = killed.address() + " has been unreachable";
+            await().until(
+                            () ->
+                                    last.curl()
+                                            .send("POST", "/v1/ns/service", "serviceName", "new")
+                                            .body(),
+                            refusal -> refusal.contains(reason));
+        }
 
         first.unpackedNode().start();
         Lead third = ThreeUnpackedNodes.leaderOf(List.of(last, first.unpackedNode()));

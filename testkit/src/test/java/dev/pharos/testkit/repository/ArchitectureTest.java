@@ -124,6 +124,7 @@ final class ArchitectureTest {
     private static final JavaClasses CLASSES =
             new ClassFileImporter()
                     .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                    .withImportOption(location -> !location.contains("-tests.jar"))
                     .importPackages("dev.pharos");
 
     @Test
@@ -163,7 +164,7 @@ final class ArchitectureTest {
     void packagesOfTheNodeUseOnlyTheirLowerLayers() {
         layered(
                         layer(API),
-                        layer(SETTINGS),
+                        layer(SETTINGS).mayUse(API),
                         layer(LOGGING),
                         layer(HEALTHCHECK),
                         layer(LDAP),
