@@ -137,9 +137,14 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                 new LeaderTracker(runtime, self, dependencies.cluster().map(this::withCatchUp));
         this.progress = new LogProgress(runtime, settings.timeout(), leaderTracker, this::lagCause);
         this.readBarrier = new ReadIndexBarrier(runtime, availability, progress, this::readIndex);
-        this.snapshots =
-                new SnapshotScheduler(runtime, dependencies.snapshotSource(), settings.snapshots());
         this.clusterParts = dependencies.cluster().map(this::createClusterParts);
+        this.snapshots =
+                new SnapshotScheduler(
+                        runtime,
+                        dependencies.snapshotSource(),
+                        settings.snapshots(),
+                        clusterParts.map(all -> all.transport().transfers()));
+
         this.proposals =
                 new ProposalQueue(
                         runtime,

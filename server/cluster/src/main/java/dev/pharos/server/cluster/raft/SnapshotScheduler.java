@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cluster.raft.rpc.SnapshotTransfers;
 import dev.pharos.server.cluster.raft.snapshot.DurableSnapshotWriter;
 import dev.pharos.server.cluster.raft.snapshot.SnapshotSource;
 import dev.pharos.server.files.FileUtils;
@@ -48,6 +49,8 @@ final class SnapshotScheduler {
      */
     private static final int LOG_DIVISOR = 4;
 
+    private static final int POSTPONED_LOG_FACTOR = 4;
+
     private static final Fault NONE =
             new Fault.Unavailable(
                     new Phrase("this node takes no snapshots of its Raft log"),
@@ -56,6 +59,7 @@ final class SnapshotScheduler {
     private final NodeRuntime runtime;
     private final Optional<SnapshotSource> snapshots;
     private final RaftSettings.SnapshotPolicy policy;
+    private final Optional<SnapshotTransfers> transfers;
     private final AtomicLong newBytes = new AtomicLong();
     private final AtomicLong newEntries = new AtomicLong();
     private final AtomicBoolean underWay = new AtomicBoolean();
@@ -78,10 +82,12 @@ final class SnapshotScheduler {
     SnapshotScheduler(
             NodeRuntime runtime,
             Optional<SnapshotSource> snapshots,
-            RaftSettings.SnapshotPolicy policy) {
+            RaftSettings.SnapshotPolicy policy,
+            Optional<SnapshotTransfers> transfers) {
         this.runtime = runtime;
         this.snapshots = snapshots;
         this.policy = policy;
+        this.transfers = transfers;
     }
 
     /**
@@ -210,9 +216,20 @@ final class SnapshotScheduler {
             return;
         }
         long bytes = Math.max(policy.bytes(), snapshotBytes / LOG_DIVISOR);
-        if (newBytes.get() >= bytes || newEntries.get() >= policy.entries()) {
+        boolean isDue = newBytes.get() >= bytes || newEntries.get() >= policy.entries();
+        if (isDue && !isPostponed()) {
             begin();
         }
+    }
+
+    /**
+     * Returns whether the next snapshot must wait for a follower. A snapshot deletes log entries,
+     * so a slow follower would otherwise need one snapshot after another, and never catch up. The
+     * size limit keeps a stuck follower from filling this node's disk.
+     */
+    private boolean isPostponed() {
+        return transfers.filter(SnapshotTransfers::isLogNeeded).isPresent()
+                && newBytes.get() / POSTPONED_LOG_FACTOR < Math.max(policy.bytes(), snapshotBytes);
     }
 
     private void begin() {

@@ -62,6 +62,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
     private final CommitNotifier notifier = new CommitNotifier(this::sendNotice);
     private final PreVoteTieBreak tieBreak;
     private final HeartbeatBarriers barriers;
+    private final SnapshotTransfers transfers;
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile @Nullable Served served;
     private volatile long heardMillis;
@@ -97,6 +98,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
         this.appends = new DirectAppend(runtime.loop("raft"));
         this.votes = runtime.loop("vote");
         this.tieBreak = new PreVoteTieBreak(runtime::steadyMillis);
+        this.transfers = new SnapshotTransfers(runtime::steadyMillis);
         this.barriers = new HeartbeatBarriers(runtime);
         this.heardMillis = runtime.steadyMillis();
         this.sentMillis = heardMillis;
@@ -126,6 +128,10 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
 
     public HeartbeatBarriers barriers() {
         return barriers;
+    }
+
+    public SnapshotTransfers transfers() {
+        return transfers;
     }
 
     private void noteCommitted(long index) {
@@ -169,7 +175,11 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
             Optional.ofNullable(served).ifPresent(now -> now.runoff.sent(vote));
         }
         if (!(request instanceof AppendEntriesRequest append)) {
-            return ask(peer, request, timeout);
+            CompletionStage<Message> answer = ask(peer, request, timeout);
+            if (request instanceof InstallSnapshotRequest) {
+                transfers.add(answer);
+            }
+            return answer;
         }
         long now = runtime.steadyMillis();
         sentMillis = now;
