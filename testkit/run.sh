@@ -4,7 +4,6 @@
 # shellcheck shell=sh
 cd "$TOP" || exit
 
-RESULTS=$PWD/target/tests
 TAGS='!pending & !all'
 REPEAT_FLAGS=
 export RESULTS TAGS REPEAT_FLAGS
@@ -62,6 +61,7 @@ modules_of_tests() {
     sed 's:/src/.*::; s:.*/::' "$RESULTS/classes" | sort -u | xargs
 }
 
+RESULTS=$PWD/target/tests/$tier
 tables='testkit/target/clients.txt testkit/target/fault-run/table.md'
 # shellcheck disable=SC2086 # a list
 rm -rf "$RESULTS" $tables

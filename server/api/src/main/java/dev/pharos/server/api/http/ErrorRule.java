@@ -4,7 +4,7 @@ package dev.pharos.server.api.http;
 public enum ErrorRule {
     /** The field {@code message} contains the reason, because nacos-cli shows only that field. */
     REASON_AS_MESSAGE,
-    /** Every missing resource gets the same result code. */
+    /** Every missing resource gets the result code {@code NOT_FOUND}. */
     GENERIC_NOT_FOUND,
     /** A missing service gets the result code of an invalid instance. */
     MISSING_SERVICE_AS_INSTANCE_ERROR,

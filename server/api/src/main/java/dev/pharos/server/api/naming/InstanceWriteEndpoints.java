@@ -132,6 +132,7 @@ public record InstanceWriteEndpoints(
                                 "/v2/ns/health/instance",
                                 "/v3/admin/ns/health/instance")
                         .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
+                        // This path keeps the usual result code, so it is added last.
                         .alsoAs("PUT", "/v2/ns/health")
                         .takes(NEW_HEALTH, SERVICE, ADDRESS)
                         .async(Responses.okAfter(this::markHealth)));

@@ -195,7 +195,7 @@ final class SnapshotScheduler {
     }
 
     private void beginAtInterval() {
-        if (newEntries.get() > 0) {
+        if (newEntries.get() > 0 && !isPostponed()) {
             begin();
         }
         if (take != null) {

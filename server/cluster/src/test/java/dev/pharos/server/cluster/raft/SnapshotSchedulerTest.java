@@ -18,7 +18,7 @@ final class SnapshotSchedulerTest {
             new SnapshotScheduler(
                     time,
                     Optional.of(new RecordingState()),
-                    new RaftSettings.SnapshotPolicy(100, 1, Duration.ofDays(1)),
+                    new RaftSettings.SnapshotPolicy(100, 1, Duration.ofSeconds(3)),
                     Optional.of(transfers));
     private int taken;
 

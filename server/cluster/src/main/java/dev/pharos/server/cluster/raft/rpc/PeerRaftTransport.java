@@ -150,7 +150,9 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
 
     @Override
     public void serve(RaftServerService member, VoteStorage votes) {
-        served = new Served(member, votes, new RunoffElection(runtime, (NodeImpl) member, votes));
+        served =
+                new Served(
+                        member, votes, new RunoffElection(runtime, (NodeImpl) member, votes, this));
     }
 
     @Override

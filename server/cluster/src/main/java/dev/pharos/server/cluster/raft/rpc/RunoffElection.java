@@ -7,7 +7,10 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import dev.pharos.server.cluster.raft.storage.VoteStorage;
 import dev.pharos.server.spi.NodeRuntime;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Repeats an election in which two members have voted for themselves. Only the better candidate
@@ -15,20 +18,28 @@ import org.jspecify.annotations.Nullable;
  * election timeout. Thread-safe.
  */
 final class RunoffElection {
-    /** The time in which the votes of other members can still decide the first election. */
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
+
+    /** The time for answers that are already on their way. */
     private static final Duration DELAY = Duration.ofMillis(PreVoteTieBreak.WINDOW_MILLIS);
+
+    /** The further time for a third member, whose vote can still decide the first election. */
+    private static final Duration THIRD_VOTE = Duration.ofMillis(320);
 
     private final NodeRuntime runtime;
     private final NodeImpl member;
     private final VoteStorage votes;
+    private final RaftTransport transport;
     private @Nullable RequestVoteRequest own;
     private @Nullable RequestVoteRequest rival;
     private long splitTerm;
 
-    RunoffElection(NodeRuntime runtime, NodeImpl member, VoteStorage votes) {
+    RunoffElection(
+            NodeRuntime runtime, NodeImpl member, VoteStorage votes, RaftTransport transport) {
         this.runtime = runtime;
         this.member = member;
         this.votes = votes;
+        this.transport = transport;
     }
 
     /** Records that this member asks for votes. */
@@ -51,7 +62,23 @@ final class RunoffElection {
                 && request.getTerm() > splitTerm
                 && PreVoteTieBreak.RANK.compare(request, rival) > 0) {
             splitTerm = request.getTerm();
-            runtime.after(DELAY, runtime.tasks(), () -> repeat(request.getTerm()));
+            runtime.after(DELAY, runtime.tasks(), () -> awaitThirdVote(request.getTerm()));
+        }
+    }
+
+    private void awaitThirdVote(long term) {
+        long reachable =
+                Stream.ofNullable(member.getCurrentConf())
+                        .flatMap(voters -> voters.listPeers().stream())
+                        .filter(
+                                peer ->
+                                        !peer.equals(member.getServerId())
+                                                && transport.reaches(peer.getIp()))
+                        .count();
+        if (reachable > 1) {
+            runtime.after(THIRD_VOTE, runtime.tasks(), () -> repeat(term));
+        } else {
+            repeat(term);
         }
     }
 
@@ -67,6 +94,7 @@ final class RunoffElection {
         var refusal = RequestVoteResponse.newBuilder().setTerm(term + 1).setGranted(false).build();
         member.handleRequestVoteResponse(PeerId.emptyPeer(), term, refusal);
         if (votes.getTerm() == term + 1) {
+            LOG.info("repeating the election, because the vote was split: term={}", term);
             ImmediateElection.start(member, votes, term + 1);
         }
     }

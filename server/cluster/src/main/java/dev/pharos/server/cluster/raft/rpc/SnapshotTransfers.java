@@ -5,8 +5,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Knows whether a follower still needs the log entries after a snapshot that this node has sent.
- * That holds during the transfer. After a transfer, the follower gets the same time again to fetch
- * these entries. Thread-safe.
+ * That holds during the transfer. After a transfer, the entries are kept for as long as the
+ * transfer took. Thread-safe.
  */
 public final class SnapshotTransfers {
     private final LongSupplier clockMillis;
