@@ -110,7 +110,7 @@ if [ -n "$databases" ]; then
     build_console
 fi
 if ! .mvn/run -T1C -pl "$projects" -am $profile -DskipTests package dependency:build-classpath \
-    -Dmdep.outputFile=target/test.classpath >"$RESULTS/maven.log" 2>&1; then
+    -DexcludeTypes=pom -Dmdep.outputFile=target/test.classpath >"$RESULTS/maven.log" 2>&1; then
     grep -E '^\[(ERROR|WARNING)\]' "$RESULTS/maven.log" | head -n 30 >&2
     die "the build failed; the full output is in {log}" -- log "$RESULTS/maven.log"
 fi
