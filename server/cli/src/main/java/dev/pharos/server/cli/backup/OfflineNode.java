@@ -116,7 +116,6 @@ public final class OfflineNode implements AutoCloseable {
         closing.push(runtime::close);
         DurableStorage storage = factory.open();
         closing.push(storage.historyStore()::close);
-        ComponentSettings settings = ComponentSettings.standard();
         var dispatcher = new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
         StateMachines state = storage.stateMachines(runtime, StateSettings.STANDARD, dispatcher);
         state.announceChanges(false);
