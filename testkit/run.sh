@@ -82,6 +82,8 @@ case $tier in
         : "${suites:=$MODULES $PARTS}"
         profile=-Pall REPEAT_FLAGS=" --all$REPEAT_FLAGS" TAGS='!pending' at_once=1
         [ "$tier" = all ] || TAGS="$TAGS & all"
+        # Some waits of the long tests span a fault that lasts more than a minute.
+        set -- -Dtests.wait=300 "$@"
         pool=junit.jupiter.execution.parallel.config.fixed
         set -- -Dtests.long=true -XX:TieredStopAtLevel=4 "-D$pool.parallelism=4" "-D$pool.max-pool-size=4" "$@"
         ;;

@@ -43,6 +43,7 @@ final class ScriptTest {
         data = top.resolveSibling("data");
         copy("pharos");
         copy("pom.xml");
+        copy("testkit/run.sh");
         try (Stream<Path> shared = Files.walk(TOP.resolve("bin"))) {
             for (Path file : shared.filter(Files::isRegularFile).toList()) {
                 copy(TOP.relativize(file).toString());
