@@ -124,5 +124,5 @@ say "$suites" | xargs -n 1 -P $at_once testkit/suite.sh "-Dtest=${tests:-*}" "$@
 for table in $tables; do [ ! -f "$table" ] || cat "$table"; done
 awk '{ passed += $1; failed += $3; skipped += $5 }
     END { printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped; exit !(passed + failed + skipped) }' \
-    "$RESULTS"/*.counts || die "no test was selected; a long test needs --all"
+    "$RESULTS"/*.counts || die "no test was selected; check the names, and add --all for a long test"
 exit $result
