@@ -2,7 +2,6 @@ package dev.pharos.server.cluster.raft;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.ConsensusGroup;
 import dev.pharos.server.cluster.raft.member.LeaderTerm;
 import dev.pharos.server.cluster.raft.member.LeaderTracker;
@@ -38,14 +37,10 @@ final class MemberMonitor implements MemberHealth {
     /** The number of samples in {@link Freshness#LAG_MAX}. */
     private static final long PENDING_MAX = Freshness.LAG_MAX.dividedBy(INTERVAL);
 
-    private static final Phrase OTHER_NODE =
-            new Phrase("try again in a moment, or use another node");
-
     private final NodeRuntime runtime;
-    private final String name;
+    private final LagExplainer lag;
     private final PeerRaftTransport transport;
     private final Watched log;
-    private final SlowDiskDetector disk = new SlowDiskDetector();
     private final AtomicBoolean isConfirming = new AtomicBoolean();
 
     /** The barriers from heartbeats whose entries this member has not applied yet, oldest first. */
@@ -66,10 +61,10 @@ final class MemberMonitor implements MemberHealth {
             DiskSpaceGuard diskGuard,
             WriteTimer writes) {}
 
-    MemberMonitor(NodeRuntime runtime, Watched log, String name, PeerRaftTransport transport) {
+    MemberMonitor(NodeRuntime runtime, Watched log, LagExplainer lag, PeerRaftTransport transport) {
         this.runtime = runtime;
         this.log = log;
-        this.name = name;
+        this.lag = lag;
         this.transport = transport;
     }
 
@@ -82,7 +77,7 @@ final class MemberMonitor implements MemberHealth {
 
     private void sample(RaftMember member, ConsensusGroup group) {
         log.diskGuard.checkSpace();
-        disk.sample(log.writes.latest());
+        lag.disk().sample(log.writes.latest());
         log.leaderTracker
                 .leader()
                 .filter(one -> one.id().equals(log.self))
@@ -150,25 +145,12 @@ final class MemberMonitor implements MemberHealth {
 
     @Override
     public Optional<Fault> diskTrouble() {
-        return Optional.ofNullable(log.availability.refusal())
-                .or(() -> disk.slowWrite().map(this::slowDisk));
+        return lag.diskTrouble();
     }
 
     @Override
     public Optional<Duration> slowWrite() {
-        return disk.slowWrite();
-    }
-
-    private Fault slowDisk(Duration write) {
-        return new Fault.Unavailable(
-                new Phrase(
-                                "node {name}: its disk is very slow; a write to the Raft log took"
-                                        + " {millis} ms or more")
-                        .with("name", name)
-                        .with("millis", write.toMillis()),
-                new Phrase(
-                        "find out what else uses the disk, or move the data folder to a faster"
-                                + " disk"));
+        return lag.disk().slowWrite();
     }
 
     @Override
@@ -179,30 +161,8 @@ final class MemberMonitor implements MemberHealth {
     @Override
     public Optional<Fault> outdatedReason() {
         boolean isStarting = runtime.steadyMillis() - STARTING.toMillis() < startedMillis;
-        return freshness().isCurrent() || isStarting ? Optional.empty() : Optional.of(lagCause());
-    }
-
-    /** Explains why the barriers of this member do not succeed in time. */
-    Fault lagCause() {
-        return diskTrouble().orElseGet(() -> new Fault.Unavailable(describeLag(), OTHER_NODE));
-    }
-
-    private Phrase describeLag() {
-        if (log.leaderTracker.reachableLeader().isEmpty()) {
-            return new Phrase("node {name} has no leader, so its data may be out of date")
-                    .with("name", name);
-        }
-        if (!freshness().wasConfirmed()) {
-            return new Phrase("node {name} is catching up with the cluster").with("name", name);
-        }
-        Phrase lag =
-                log.progress.isMajoritySilent()
-                        ? new Phrase(
-                                "node {name} has not been in sync with a majority of the nodes"
-                                        + " for {seconds} s")
-                        : new Phrase(
-                                "node {name} is catching up with the cluster, and is {seconds} s"
-                                        + " behind");
-        return lag.with("name", name).with("seconds", freshness().lag().toSeconds());
+        return freshness().isCurrent() || isStarting
+                ? Optional.empty()
+                : Optional.of(lag.cause(log.progress));
     }
 }

@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.raft;
 
-import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
@@ -19,7 +18,6 @@ import dev.pharos.server.cluster.raft.member.LeaderTracker;
 import dev.pharos.server.cluster.raft.member.RaftMember;
 import dev.pharos.server.cluster.raft.proposal.LogProgress;
 import dev.pharos.server.cluster.raft.proposal.Proposal;
-import dev.pharos.server.cluster.raft.proposal.ProposalBatch;
 import dev.pharos.server.cluster.raft.proposal.ProposalForwarder;
 import dev.pharos.server.cluster.raft.proposal.ProposalQueue;
 import dev.pharos.server.cluster.raft.proposal.ProposalResult;
@@ -58,7 +56,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
  * The replicated log, which uses Raft to put all durable commands into the same order on every
@@ -99,7 +97,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     private final FileDisk folder;
     private final ElectionTimeout electionTimeout;
     private final Dependencies dependencies;
-    private volatile @Nullable RaftMember member;
+    private final LocalMember local = new LocalMember(backlog);
 
     /**
      * The components that the Raft log uses.
@@ -134,10 +132,18 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         Optional<String> name = dependencies.cluster().map(all -> all.network().nameOf(self));
         this.availability = name.map(WriteAvailability::new).orElseGet(WriteAvailability::new);
         this.leaderTracker =
-                new LeaderTracker(runtime, self, dependencies.cluster().map(this::withCatchUp));
-        this.progress = new LogProgress(runtime, settings.timeout(), leaderTracker, this::lagCause);
-        this.readBarrier = new ReadIndexBarrier(runtime, availability, progress, this::readIndex);
-        this.clusterParts = dependencies.cluster().map(this::createClusterParts);
+                new LeaderTracker(runtime, self, dependencies.cluster().map(local::withCatchUp));
+        Optional<LagExplainer> lag =
+                name.map(own -> new LagExplainer(own, availability, leaderTracker));
+        this.progress =
+                new LogProgress(
+                        runtime, settings.timeout(), leaderTracker, lagCauseOf(lag, leaderTracker));
+        this.readBarrier = new ReadIndexBarrier(runtime, availability, progress, local::readIndex);
+        this.clusterParts =
+                dependencies.cluster().map(cluster -> createClusterParts(cluster.network()));
+        var sender =
+                new EntrySender(
+                        self, local, clusterParts.map(ClusterParts::forwarder), settings.timeout());
         this.snapshots =
                 new SnapshotScheduler(
                         runtime,
@@ -152,7 +158,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                         availability,
                         progress,
                         readBarrier,
-                        this::send,
+                        sender::send,
                         dependencies.meter().batches());
 
         Path home = settings.member().folder();
@@ -180,7 +186,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                 clusterParts.map(
                         all ->
                                 new MemberMonitor(
-                                        runtime, watched, name.orElseThrow(), all.transport()));
+                                        runtime, watched, lag.orElseThrow(), all.transport()));
         Consumer<Phrase> onFullDisk =
                 clusterParts.isEmpty() ? lifecycle::failStartOnFullDisk : _ -> {};
         this.storage =
@@ -192,10 +198,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
         this.electionTimeout =
                 new ElectionTimeout(
-                        runtime,
-                        leaderTracker,
-                        settings.member(),
-                        interval -> member().ifPresent(own -> own.checkLeaderEvery(interval)));
+                        runtime, leaderTracker, settings.member(), local::checkLeaderEvery);
     }
 
     private RaftMember.Dependencies memberDependencies() {
@@ -232,7 +235,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         leaderTracker.onEnd(raftGroup()::onLeadershipEnd);
         network.addListener(electionTimeout);
         network.addListener((_, isReached) -> onReachChange(isReached));
-        clusterParts.orElseThrow().forwarder().serve();
+        clusterParts.orElseThrow().forwarder().serve(this::proposeForwarded);
     }
 
     private void onReachChange(boolean isReached) {
@@ -256,26 +259,17 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         proposals.check();
     }
 
-    private ClusterParts createClusterParts(ClusterAccess cluster) {
-        PeerRaftTransport transport = new PeerRaftTransport(runtime, cluster.network());
-
+    private ClusterParts createClusterParts(PeerNetwork network) {
+        PeerRaftTransport transport = new PeerRaftTransport(runtime, network);
         return new ClusterParts(
-                new ProposalForwarder(runtime, cluster.network(), this::proposeForwarded, subjects),
+                new ProposalForwarder(runtime, network, subjects),
                 transport,
-                new MajorityCheck(self, cluster.network(), transport, leaderTracker));
+                new MajorityCheck(self, network, transport, leaderTracker));
     }
 
-    /**
-     * Wraps {@code cluster} so that "no leader" errors can give one more reason: this node has won
-     * the election, but is still waiting for a majority of the members to catch up.
-     */
-    private ClusterAccess withCatchUp(ClusterAccess cluster) {
-        return new ClusterAccess(cluster.network(), () -> catchUp().orElseGet(cluster.noLeader()));
-    }
-
-    private Optional<Fault> catchUp() {
-        return member().flatMap(own -> clusterParts.flatMap(all -> all.majority().cause(own)))
-                .map(cause -> new Fault.Unavailable(cause, new Phrase("try again in a moment")));
+    private static Function<LogProgress, Fault> lagCauseOf(
+            Optional<LagExplainer> lag, LeaderTracker tracker) {
+        return progress -> lag.map(known -> known.cause(progress)).orElseGet(tracker::noLeader);
     }
 
     /**
@@ -301,7 +295,9 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     private void begin(List<String> founders) throws IOException {
         try {
-            member = RaftMember.start(settings.member().with(founders), memberDependencies());
+            local.set(
+                    RaftMember.start(settings.member().with(founders), memberDependencies()),
+                    clusterParts.map(ClusterParts::majority));
         } catch (IOException e) {
             throw lifecycle.startFailure().orElse(e);
         }
@@ -331,7 +327,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      * Returns this node's member of the Raft group, or empty if the member has not been started.
      */
     Optional<RaftMember> member() {
-        return Optional.ofNullable(member);
+        return local.member();
     }
 
     /** Returns the index of the last entry that was applied to the state. */
@@ -377,7 +373,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     /** Explains why the barriers of this node do not succeed in time. */
     public Fault lagCause() {
-        return monitor.map(MemberMonitor::lagCause).orElseGet(leaderTracker::noLeader);
+        return progress.lagCause();
     }
 
     /**
@@ -436,18 +432,6 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     @Override
     public CompletionStage<Void> barrier(Deadline deadline) {
         return readBarrier.await(deadline);
-    }
-
-    /**
-     * Asks for the leader's commit index once. The result is true as soon as this node has applied
-     * the entries up to that index.
-     */
-    private CompletionStage<Boolean> readIndex() {
-        CompletableFuture<Boolean> read = new CompletableFuture<>();
-        member().ifPresentOrElse(
-                        own -> own.readIndex(status -> read.complete(status.isOk())),
-                        () -> read.complete(false));
-        return read.thenCompose(isOk -> isOk ? backlog.allApplied().thenApply(_ -> true) : read);
     }
 
     /**
@@ -538,15 +522,6 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         }
     }
 
-    private void send(ProposalBatch batch, LeaderTerm leader, Consumer<ProposalResult> done) {
-        if (leader.id().equals(self)) {
-            propose(batch.bytes(), leader.term(), done);
-        } else if (clusterParts.isPresent()) {
-            ProposalForwarder forwarder = clusterParts.get().forwarder();
-            forwarder.send(batch.bytes(), leader, settings.timeout(), done);
-        }
-    }
-
     /**
      * Proposes an entry that another node has forwarded. The entry is refused if this node's disk
      * is full.
@@ -557,7 +532,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         if (refusal != null && availability.isFull()) {
             done.accept(new ProposalResult(ProposalResult.Kind.REFUSED, refusal.message()));
         } else {
-            propose(entry, term, done);
+            local.propose(entry, term, done);
         }
     }
 
@@ -566,18 +541,6 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         if (availability.refusal() == null) {
             member().ifPresent(own -> own.propose(CommandBatchCodec.emptyEntry(), term, _ -> {}));
         }
-    }
-
-    private void propose(ByteBuffer entry, long term, Consumer<ProposalResult> done) {
-        Optional<RaftMember> member = member();
-        if (member.isEmpty()) {
-            done.accept(ProposalResult.NOT_BEGUN);
-            return;
-        }
-        Closure reply = status -> done.accept(ProposalResult.of(status));
-        clusterParts
-                .flatMap(all -> all.majority().check(member.get()))
-                .ifPresentOrElse(done, () -> member.get().propose(entry, term, reply));
     }
 
     /**

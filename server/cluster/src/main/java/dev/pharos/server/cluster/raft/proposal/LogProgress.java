@@ -9,7 +9,7 @@ import dev.pharos.server.spi.log.Freshness;
 import dev.pharos.server.spi.log.WaitRule;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Tells whether the Raft log can make progress on this node, and names the cause if it cannot.
@@ -20,7 +20,7 @@ public final class LogProgress {
     private final WaitRule rule;
     private final Freshness applied;
     private final Freshness majority;
-    private final Supplier<Fault> lagCause;
+    private final Function<LogProgress, Fault> lagCause;
 
     /**
      * Creates the instance.
@@ -32,7 +32,7 @@ public final class LogProgress {
             NodeRuntime runtime,
             Duration timeout,
             LeaderTracker leaderTracker,
-            Supplier<Fault> lagCause) {
+            Function<LogProgress, Fault> lagCause) {
         this.leaderTracker = leaderTracker;
         this.rule = new WaitRule(runtime, timeout);
         this.applied = new Freshness(runtime);
@@ -42,6 +42,11 @@ public final class LogProgress {
 
     public WaitRule rule() {
         return rule;
+    }
+
+    /** Explains why the barriers of this node do not succeed in time. */
+    public Fault lagCause() {
+        return lagCause.apply(this);
     }
 
     /** Returns the freshness of this node's state. */
@@ -89,6 +94,6 @@ public final class LogProgress {
         if (leaderTracker.reachableLeader().isEmpty()) {
             return leaderTracker.noLeader();
         }
-        return isBlocked() ? lagCause.get() : ProposalQueue.UNANSWERED;
+        return isBlocked() ? lagCause() : ProposalQueue.UNANSWERED;
     }
 }

@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.raft.proposal;
 
-import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.member.LeaderTerm;
@@ -22,13 +21,12 @@ import java.util.function.Consumer;
  * The answer is a {@link ProposalResult}. The leader need not limit the number of forwarded
  * entries, because each node sends only a few entries at a time.
  */
-public final class ProposalForwarder implements PeerNetwork.MessageHandler {
+public final class ProposalForwarder {
     private static final int VERSION = 1;
     private static final int HEAD_BYTES = 1 + Long.BYTES;
 
     private final PeerNetwork network;
     private final Executor loop;
-    private final Proposer log;
     private final Subjects subjects;
 
     /**
@@ -39,21 +37,18 @@ public final class ProposalForwarder implements PeerNetwork.MessageHandler {
         void proposeForwarded(ByteBuffer entry, long term, Consumer<ProposalResult> done);
     }
 
-    /**
-     * Creates the forwarder. {@code log} appends the forwarded entries while this node is the
-     * leader.
-     */
-    public ProposalForwarder(
-            NodeRuntime runtime, PeerNetwork network, Proposer log, Subjects subjects) {
+    public ProposalForwarder(NodeRuntime runtime, PeerNetwork network, Subjects subjects) {
         this.subjects = subjects;
         this.network = network;
         this.loop = runtime.loop("forward");
-        this.log = log;
     }
 
-    /** Starts to accept entries from other nodes. */
-    public void serve() {
-        network.handle(PeerNetwork.Topic.FORWARD, this);
+    /**
+     * Starts to accept entries from other nodes. {@code log} appends them while this node is the
+     * leader.
+     */
+    public void serve(Proposer log) {
+        network.handle(PeerNetwork.Topic.FORWARD, (_, message) -> answer(log, message));
     }
 
     public void send(
@@ -86,10 +81,9 @@ public final class ProposalForwarder implements PeerNetwork.MessageHandler {
                 String.valueOf(cause.getMessage()));
     }
 
-    @Override
-    public CompletionStage<byte[]> answer(NodeId from, byte[] message) {
+    private CompletionStage<byte[]> answer(Proposer log, byte[] message) {
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        loop.execute(() -> propose(message, result -> answer.complete(result.encode())));
+        loop.execute(() -> propose(log, message, result -> answer.complete(result.encode())));
         return answer;
     }
 
@@ -97,7 +91,7 @@ public final class ProposalForwarder implements PeerNetwork.MessageHandler {
      * Proposes an entry from another node. The entry is decoded first as a check, because an
      * unreadable entry in the log would stop every node.
      */
-    private void propose(byte[] message, Consumer<ProposalResult> done) {
+    private void propose(Proposer log, byte[] message, Consumer<ProposalResult> done) {
         ByteBuffer bytes = ByteBuffer.wrap(message);
         if (bytes.remaining() < HEAD_BYTES || bytes.get() != VERSION) {
             done.accept(

@@ -48,8 +48,7 @@ final class ProposalQueueTest {
     private final RecordingSender sender = new RecordingSender();
     private final CompletableFuture<Boolean> readIndex = new CompletableFuture<>();
     private final LeaderTracker leaderTracker = leaderTracker();
-    private final LogProgress progress =
-            new LogProgress(time, TIMEOUT, leaderTracker, () -> BEHIND);
+    private final LogProgress progress = new LogProgress(time, TIMEOUT, leaderTracker, _ -> BEHIND);
     private final ReadIndexBarrier barrier =
             new ReadIndexBarrier(time, new WriteAvailability(), progress, () -> readIndex);
     private final ProposalQueue proposals =
