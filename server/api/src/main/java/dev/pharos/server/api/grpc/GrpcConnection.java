@@ -58,7 +58,7 @@ public final class GrpcConnection implements ClientConnection {
 
     private volatile Phase phase = Phase.OPENED;
     private volatile Setup setup = Setup.NONE;
-    private volatile long moveDeadlineNanos = System.nanoTime();
+    private volatile long moveDeadlineNanos;
     private final ClientActivity activity;
 
     /** How the connection has ended, if this node has closed it. */
@@ -87,7 +87,8 @@ public final class GrpcConnection implements ClientConnection {
         this.remote = remote;
         this.channel = channel;
         this.context = parts;
-        this.activity = new ClientActivity(parts.limits().timeouts().idle(), System.nanoTime());
+        this.moveDeadlineNanos = nanoTime();
+        this.activity = new ClientActivity(parts.limits().timeouts().idle(), nanoTime());
         this.outbound = new OutboundQueue(this, parts.limits());
         this.inbound = new InboundMessages(this, parts.requests(), parts.limits().inbound());
         this.lasting = parts.connections().holding();
@@ -138,13 +139,13 @@ public final class GrpcConnection implements ClientConnection {
 
     @Override
     public void reset(Optional<NodeAddress> target) {
-        moveDeadlineNanos = System.nanoTime() + MOVE_MAX.toNanos();
+        moveDeadlineNanos = nanoTime() + MOVE_MAX.toNanos();
         offer(new Notice(ConnectionMessages.reset(target)));
     }
 
     /** Returns how the connection has ended. Call this from {@link PayloadHandler#disconnected}. */
     public ConnectionEnd end() {
-        long now = System.nanoTime();
+        long now = nanoTime();
         if (now - moveDeadlineNanos < 0) {
             return ConnectionEnd.MOVED;
         }
@@ -155,7 +156,8 @@ public final class GrpcConnection implements ClientConnection {
      * Returns for how long the client has been silent, or empty if that silence is normal for the
      * client.
      */
-    public Optional<Duration> unusualSilence(long nowNanos) {
+    public Optional<Duration> unusualSilence() {
+        long nowNanos = nanoTime();
         return activity.isUnusuallySilent(nowNanos)
                 ? Optional.of(Duration.ofNanos(nowNanos - activity.heardNanos()))
                 : Optional.empty();
@@ -189,6 +191,16 @@ public final class GrpcConnection implements ClientConnection {
 
     EventLoop loop() {
         return channel.eventLoop();
+    }
+
+    /** Returns the time of the clock that runs the timers of this connection. */
+    long nanoTime() {
+        return loop().ticker().nanoTime();
+    }
+
+    /** Returns the time since the last request or response of the client. */
+    Duration silence() {
+        return Duration.ofNanos(nanoTime() - activity.heardNanos());
     }
 
     OutboundQueue outbound() {
@@ -231,15 +243,15 @@ public final class GrpcConnection implements ClientConnection {
 
     /** Records that the client is alive, because it has sent a request or a response. */
     void recordActivity() {
-        activity.record(false, System.nanoTime());
+        activity.record(false, nanoTime());
     }
 
     void recordRequest(boolean isHealthCheck) {
-        activity.record(isHealthCheck, System.nanoTime());
+        activity.record(isHealthCheck, nanoTime());
     }
 
     void recordGoodbye() {
-        activity.recordGoodbye(System.nanoTime());
+        activity.recordGoodbye(nanoTime());
     }
 
     /**
@@ -354,7 +366,7 @@ public final class GrpcConnection implements ClientConnection {
             return;
         }
         Duration allowed = context.limits().timeouts().idle();
-        Duration silent = Duration.ofNanos(System.nanoTime() - activity.heardNanos());
+        Duration silent = silence();
         if (silent.compareTo(allowed) < 0) {
             after(allowed.minus(silent), this::checkSilence);
         } else if (phase == Phase.OPENED) {
@@ -363,7 +375,7 @@ public final class GrpcConnection implements ClientConnection {
                             + silent.toMillis()
                             + " ms");
         } else {
-            long askedAtNanos = System.nanoTime();
+            long askedAtNanos = nanoTime();
             outbound.offer(new Notice(ConnectionMessages.DETECTION));
             after(context.limits().timeouts().detection(), () -> checkDetection(askedAtNanos));
         }
@@ -373,7 +385,7 @@ public final class GrpcConnection implements ClientConnection {
         if (activity.heardNanos() - askedAtNanos >= 0) {
             checkSilence();
         } else if (phase != Phase.GONE) {
-            Duration silent = Duration.ofNanos(System.nanoTime() - activity.heardNanos());
+            Duration silent = silence();
             disconnect(
                     "the client was silent for "
                             + silent.toMillis()

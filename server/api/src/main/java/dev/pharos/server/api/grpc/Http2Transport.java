@@ -54,7 +54,7 @@ final class Http2Transport extends Http2ConnectionHandler {
     /** Whether a flush will follow, either at the end of the current read or as a queued task. */
     private boolean isFlushDue;
 
-    private long nextPingNanos = System.nanoTime();
+    private long nextPingNanos;
     private int earlyPings;
 
     private Http2Transport(
@@ -64,6 +64,7 @@ final class Http2Transport extends Http2ConnectionHandler {
             Http2Settings settings) {
         super(decoder, encoder, settings);
         this.client = client;
+        this.nextPingNanos = client.nanoTime();
         this.callKey = connection().newKey();
         Frames frames = new Frames();
         decoder.frameListener(frames);
@@ -116,7 +117,7 @@ final class Http2Transport extends Http2ConnectionHandler {
         super.flush(from);
         if (sendWindow() < before) {
             earlyPings = 0;
-            nextPingNanos = System.nanoTime();
+            nextPingNanos = client.nanoTime();
         }
     }
 
@@ -310,7 +311,7 @@ final class Http2Transport extends Http2ConnectionHandler {
 
         @Override
         public void onPingRead(ChannelHandlerContext from, long data) throws Http2Exception {
-            long now = System.nanoTime();
+            long now = client.nanoTime();
             if (now - nextPingNanos >= 0) {
                 nextPingNanos = now + client.context().limits().inbound().pingEveryMin().toNanos();
             } else if (++earlyPings > EARLY_PINGS_MAX) {

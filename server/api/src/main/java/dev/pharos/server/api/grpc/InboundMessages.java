@@ -56,7 +56,7 @@ final class InboundMessages {
 
     /** Starts the time limit of a call that waits for the client, unless it is already running. */
     void watch(CallStream call) {
-        waiting.putIfAbsent(call, System.nanoTime());
+        waiting.putIfAbsent(call, connection.nanoTime());
         if (!hasTimer) {
             hasTimer = true;
             connection.after(limits.messageTimeout(), this::expire);
@@ -68,7 +68,7 @@ final class InboundMessages {
     }
 
     private void expire() {
-        long now = System.nanoTime();
+        long now = connection.nanoTime();
         while (!waiting.isEmpty()) {
             Map.Entry<CallStream, Long> oldest = waiting.firstEntry();
             Duration left = limits.messageTimeout().minusNanos(now - oldest.getValue());

@@ -315,7 +315,7 @@ final class OutboundQueue {
             // The push is not retried, because a retry with the same data would be too long again.
             return;
         }
-        long due = System.nanoTime() + limits.timeouts().ack().toNanos();
+        long due = connection.nanoTime() + limits.timeouts().ack().toNanos();
         unacked.putLast(requestId, new Unacked(push, due));
         watchAcks(limits.timeouts().ack().toNanos());
         if (!push.pause().isZero()) {
@@ -514,7 +514,7 @@ final class OutboundQueue {
      */
     private void expire() {
         ackTimer = false;
-        long now = System.nanoTime();
+        long now = connection.nanoTime();
         while (!unacked.isEmpty()) {
             Map.Entry<String, Unacked> eldest = unacked.firstEntry();
             long left = eldest.getValue().dueAtNanos() - now;

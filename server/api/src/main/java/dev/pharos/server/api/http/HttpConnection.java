@@ -274,7 +274,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
      * client first gets status 408.
      */
     void expire() {
-        if (!isOverdue(System.nanoTime())) {
+        if (!isOverdue(loopNanos())) {
             return;
         }
         switch (state) {
@@ -568,7 +568,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         Duration timeout = server.limits().timeouts().linger();
-        lingerUntil = System.nanoTime() + server.limits().timeouts().request().toNanos();
+        lingerUntil = loopNanos() + server.limits().timeouts().request().toNanos();
         await(State.LINGERING, timeout);
         decoder.updateAutoRead();
         if (channel.pipeline().get(TlsPort.HANDLER) == null) {
@@ -627,7 +627,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void await(State next, Duration timeout) {
         state = next;
-        deadline = System.nanoTime() + timeout.toNanos();
+        deadline = loopNanos() + timeout.toNanos();
+    }
+
+    private long loopNanos() {
+        return channel.eventLoop().ticker().nanoTime();
     }
 
     /**
@@ -786,7 +790,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
         private void discard(ByteBuf bytes) {
             bytes.release();
-            if (state == State.LINGERING && System.nanoTime() < lingerUntil) {
+            if (state == State.LINGERING && loopNanos() < lingerUntil) {
                 await(State.LINGERING, server.limits().timeouts().linger());
             }
         }

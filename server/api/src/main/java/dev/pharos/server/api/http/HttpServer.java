@@ -141,7 +141,7 @@ public final class HttpServer implements AutoCloseable {
     }
 
     private void expireOverdue() {
-        long now = System.nanoTime();
+        long now = loops.group().ticker().nanoTime();
         for (HttpConnection connection : parts.connections()) {
             if (connection.isOverdue(now)) {
                 connection.onLoop(HttpConnection::expire);

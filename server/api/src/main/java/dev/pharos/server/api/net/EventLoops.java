@@ -26,15 +26,21 @@ public final class EventLoops implements AutoCloseable {
      * @param threads the number of threads, which must be at least 1
      */
     public EventLoops(int threads) {
+        this(newGroup(threads));
+    }
+
+    /** Uses these loops. The timeouts of connections follow the ticker of the loops. */
+    EventLoops(EventLoopGroup group) {
+        this.group = group;
+    }
+
+    private static EventLoopGroup newGroup(int threads) {
         if (threads < 1) {
             throw new IllegalArgumentException(
                     "event loop threads: " + threads + " (expected: at least 1)");
         }
-        this.group =
-                new MultiThreadIoEventLoopGroup(
-                        threads,
-                        new DefaultThreadFactory("pharos-loop", true),
-                        NioIoHandler.newFactory());
+        return new MultiThreadIoEventLoopGroup(
+                threads, new DefaultThreadFactory("pharos-loop", true), NioIoHandler.newFactory());
     }
 
     /** Creates one event loop for each core, but at least two and at most four. */

@@ -156,13 +156,12 @@ public final class RpcDispatcher implements PayloadHandler, SilentConnections {
 
     @Override
     public Map<ClientId, Duration> findSilent() {
-        long now = System.nanoTime();
         Map<ClientId, Duration> silent = new HashMap<>();
         clients.forEach(
                 (connection, client) -> {
                     if (client.hasInstances()) {
                         connection
-                                .unusualSilence(now)
+                                .unusualSilence()
                                 .ifPresent(time -> silent.put(client.id(), time));
                     }
                 });

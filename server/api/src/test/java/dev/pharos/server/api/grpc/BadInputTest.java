@@ -1,5 +1,7 @@
 package dev.pharos.server.api.grpc;
 
+import static dev.pharos.server.api.net.LoopClock.NEVER;
+import static dev.pharos.server.api.net.LoopClock.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
@@ -197,16 +199,9 @@ final class BadInputTest {
         GrpcLimits few =
                 new GrpcLimits(
                         new GrpcLimits.InboundLimits(
-                                1 << 20,
-                                10,
-                                1000,
-                                1 << 10,
-                                Duration.ofSeconds(10),
-                                1 << 20,
-                                Duration.ofSeconds(10)),
+                                1 << 20, 10, 1000, 1 << 10, Duration.ofSeconds(10), 1 << 20, NEVER),
                         GrpcLimits.STANDARD.outbound(),
-                        RunningEngine.limits(Duration.ofMinutes(1), Duration.ofMinutes(1))
-                                .timeouts());
+                        RunningEngine.limits(NEVER, NEVER).timeouts());
         engine = RunningEngine.ready(few, handler);
         RpcProbe greedy = engine.probe();
         for (int n = 0; n < 40; n++) {
@@ -220,6 +215,7 @@ final class BadInputTest {
         List<CompletableFuture<Payload>> answers = new ArrayList<>();
         await().until(
                         () -> {
+                            engine.clock.pass(TIMEOUT);
                             answers.add(greedy.askLater(check));
                             return answers.stream().anyMatch(CompletableFuture::isDone);
                         });

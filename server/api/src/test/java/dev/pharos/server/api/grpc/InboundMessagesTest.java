@@ -1,5 +1,7 @@
 package dev.pharos.server.api.grpc;
 
+import static dev.pharos.server.api.net.LoopClock.NEVER;
+import static dev.pharos.server.api.net.LoopClock.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,13 +26,12 @@ import org.junit.jupiter.api.Test;
 /** Tests that clients with unfinished large messages leave room for others. */
 final class InboundMessagesTest {
     private static final int SETUP_MAX = 64 << 10;
-    private static final Duration LONG = Duration.ofMinutes(5);
     private static final byte[] SETUP =
             RpcProbe.bytes(RpcProbe.payload("ConnectionSetupRequest", "{}"));
 
     private final ScriptedPayloadHandler handler = new ScriptedPayloadHandler();
     private final List<HalfMessage> halves = new ArrayList<>();
-    private RunningEngine engine = engine(LONG);
+    private RunningEngine engine = engine(NEVER);
 
     @AfterEach
     void stop() throws IOException {
@@ -78,11 +79,13 @@ final class InboundMessagesTest {
     @Test
     void refusesAMessageThatTakesTooLong() throws IOException {
         engine.close();
-        engine = engine(Duration.ofSeconds(1));
+        engine = engine(TIMEOUT);
         HalfMessage half = setUp().open(HalfMessage.UNARY, 1 << 20).send(10);
-        assertThat(half.end()).isEqualTo(Status.Code.DEADLINE_EXCEEDED.value());
+        assertThat(engine.clock.passDuring(half::end))
+                .isEqualTo(Status.Code.DEADLINE_EXCEEDED.value());
         HalfMessage stream = setUp().open(HalfMessage.STREAM, 1 << 20).send(10);
-        assertThat(stream.end()).isEqualTo(Status.Code.DEADLINE_EXCEEDED.value());
+        assertThat(engine.clock.passDuring(stream::end))
+                .isEqualTo(Status.Code.DEADLINE_EXCEEDED.value());
         checkServed();
     }
 
@@ -123,7 +126,7 @@ final class InboundMessagesTest {
                                 1 << 20,
                                 wholeWithin),
                         GrpcLimits.STANDARD.outbound(),
-                        new GrpcLimits.Timeouts(LONG, LONG, LONG, LONG, LONG, LONG)),
+                        new GrpcLimits.Timeouts(NEVER, NEVER, NEVER, NEVER, NEVER, NEVER)),
                 handler);
     }
 

@@ -1,5 +1,7 @@
 package dev.pharos.server.api.grpc;
 
+import static dev.pharos.server.api.net.LoopClock.NEVER;
+import static dev.pharos.server.api.net.LoopClock.TIMEOUT;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -26,16 +28,11 @@ final class KeepaliveTest {
     private static final int PING = 6;
     private static final int GOAWAY = 7;
     private static final int ACK = 1;
-    private static final Duration LONG = Duration.ofMinutes(5);
-    private static final Duration SHORT = Duration.ofSeconds(1);
 
-    /** Long enough for a client on a busy machine to answer a ping of the server. */
-    private static final Duration CUT_OFF = Duration.ofSeconds(5);
-
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration PACE = TIMEOUT.dividedBy(10);
 
     private final ScriptedPayloadHandler handler = new ScriptedPayloadHandler();
-    private RunningEngine engine = RunningEngine.ready(limits(LONG), handler);
+    private RunningEngine engine = RunningEngine.ready(limits(NEVER), handler);
 
     @AfterEach
     void stop() {
@@ -49,7 +46,7 @@ final class KeepaliveTest {
             for (int n = 0; n < 6; n++) {
                 ping(socket.getOutputStream(), n);
                 assertThat(answered(in)).isEqualTo(n);
-                await().pollDelay(PACE.plus(PACE)).until(() -> true);
+                engine.clock.pass(PACE);
             }
         }
     }
@@ -64,7 +61,11 @@ final class KeepaliveTest {
                 GrpcClient client = new GrpcClient(loops, address)) {
             client.openStream(RpcProbe.payload("ConnectionSetupRequest", "{}"), _ -> {}, _ -> {});
             await().until(() -> !handler.connected.isEmpty());
-            assertThat(client.call(RpcProbe.payload("FixedRequest", "{}"), LONG).jsonLength())
+            assertThat(
+                            client.call(
+                                            RpcProbe.payload("FixedRequest", "{}"),
+                                            Duration.ofMinutes(1))
+                                    .jsonLength())
                     .isEqualTo(9 << 20);
             assertThat(handler.disconnected).isEmpty();
         }
@@ -89,13 +90,14 @@ final class KeepaliveTest {
     @Test
     void detectsAClientThatIsCutOff() throws IOException {
         engine.close();
-        engine = RunningEngine.ready(limits(CUT_OFF), handler);
+        engine = RunningEngine.ready(limits(TIMEOUT), handler);
         try (TcpRelay relay = new TcpRelay(engine.server.port());
                 RpcProbe probe = RpcProbe.to(relay.port())) {
             probe.setUp("{}");
             assertThat(handler.disconnected).isEmpty();
             relay.dropTraffic();
-            await().until(() -> handler.disconnected.size(), seen -> seen == 1);
+            engine.clock.passDuring(
+                    () -> await().until(handler.disconnected::size, size -> size == 1));
             assertThat(handler.only().offer(new RecordedPush("a", "{}"))).isFalse();
             assertThat(probe.streamEnd()).as("the client cannot know").isNotDone();
         }
@@ -105,10 +107,10 @@ final class KeepaliveTest {
     void closesAConnectionThatOnlySendsPings() throws IOException {
         useShortTimeouts();
         try (Socket socket = opened()) {
-            long from = System.nanoTime();
+            long from = engine.clock.nanoTime();
             DataInputStream in = new DataInputStream(socket.getInputStream());
             assertThat(pingUntilItEnds(socket, in)).isTrue();
-            assertThat(Duration.ofNanos(System.nanoTime() - from)).isGreaterThan(SHORT);
+            assertThat(Duration.ofNanos(engine.clock.nanoTime() - from)).isGreaterThan(TIMEOUT);
         }
     }
 
@@ -117,20 +119,20 @@ final class KeepaliveTest {
     void closesAConnectionThatDoesNotSpeakHttp2(String sent) throws IOException {
         try (Socket socket = engine.socket()) {
             socket.getOutputStream().write(sent.getBytes(US_ASCII));
-            byte[] untilClosed = socket.getInputStream().readAllBytes();
+            byte[] untilClosed = engine.clock.passDuring(socket.getInputStream()::readAllBytes);
             assertThat(untilClosed[3]).isEqualTo((byte) SETTINGS);
         }
         assertThat(engine.server.connections()).isZero();
     }
 
-    private static boolean pingUntilItEnds(Socket socket, DataInputStream in) {
+    private boolean pingUntilItEnds(Socket socket, DataInputStream in) {
         try {
             for (int n = 0; n < 100; n++) {
                 ping(socket.getOutputStream(), n);
                 if (answered(in) != n) {
                     return true;
                 }
-                await().pollDelay(PACE.plus(PACE)).until(() -> true);
+                engine.clock.pass(PACE);
             }
             return false;
         } catch (IOException _) {
@@ -204,11 +206,11 @@ final class KeepaliveTest {
 
     private void useShortTimeouts() {
         engine.close();
-        engine = RunningEngine.ready(limits(SHORT), handler);
+        engine = RunningEngine.ready(limits(TIMEOUT), handler);
     }
 
     private static GrpcLimits limits(Duration silence) {
-        GrpcLimits brief = RunningEngine.limits(silence, LONG);
+        GrpcLimits brief = RunningEngine.limits(silence, NEVER);
         GrpcLimits.InboundLimits intake = brief.inbound();
         return new GrpcLimits(
                 new GrpcLimits.InboundLimits(

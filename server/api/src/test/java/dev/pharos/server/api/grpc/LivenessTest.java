@@ -1,5 +1,7 @@
 package dev.pharos.server.api.grpc;
 
+import static dev.pharos.server.api.net.LoopClock.NEVER;
+import static dev.pharos.server.api.net.LoopClock.TIMEOUT;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -7,36 +9,17 @@ import static org.awaitility.Awaitility.await;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.Socket;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Order(1)
-@Execution(ExecutionMode.CONCURRENT)
 final class LivenessTest {
     private static final String SETUP = "{}";
     private static final String BIG = "{\"pad\":\"" + "x".repeat(200_000) + "\"}";
-    private static final Duration LONG = Duration.ofMinutes(5);
-    private static final Duration SHORT = Duration.ofSeconds(2);
 
     private final ScriptedPayloadHandler handler = new ScriptedPayloadHandler();
     private RunningEngine engine = RunningEngine.ready(RunningEngine.standard(), handler);
-
-    /**
-     * Connects once before the tests, since the first connection of a process may take longer than
-     * their timeouts.
-     */
-    @BeforeAll
-    static void connectOnce() {
-        try (RunningEngine first =
-                RunningEngine.ready(GrpcLimits.STANDARD, new ScriptedPayloadHandler())) {
-            first.probe().setUp(SETUP);
-        }
-    }
 
     @AfterEach
     void stop() {
@@ -45,9 +28,12 @@ final class LivenessTest {
 
     @Test
     void closesASilentClientAfterADetectionRequest() {
-        with(RunningEngine.limits(SHORT, LONG));
+        with(RunningEngine.limits(TIMEOUT, NEVER));
         RpcProbe probe = engine.probe().setUp(SETUP);
+        engine.clock.pass(TIMEOUT);
         assertThat(probe.next().type()).isEqualTo("ClientDetectionRequest");
+        assertThat(handler.disconnected).isEmpty();
+        engine.clock.pass(TIMEOUT);
         Status end = RpcProbe.await(probe.streamEnd());
         assertThat(end.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         await().until(() -> handler.disconnected.size(), seen -> seen == 1);
@@ -55,20 +41,17 @@ final class LivenessTest {
 
     @Test
     void keepsAClientThatAnswersTheDetectionRequest() {
-        // The client gets 20 seconds to answer, because a busy machine can delay its threads.
-        Duration toAnswer = Duration.ofSeconds(20);
-        GrpcLimits standard = RunningEngine.standard();
-        with(
-                new GrpcLimits(
-                        standard.inbound(),
-                        standard.outbound(),
-                        new GrpcLimits.Timeouts(LONG, SHORT, SHORT, toAnswer, LONG, LONG)));
+        with(RunningEngine.limits(TIMEOUT, NEVER));
         RpcProbe probe = engine.probe().setUp(SETUP);
         // The server sends the second request only if it has accepted the first answer.
         for (int i = 0; i < 2; i++) {
+            engine.clock.pass(TIMEOUT);
             Payload detection = probe.next();
             assertThat(detection.type()).isEqualTo("ClientDetectionRequest");
             probe.acknowledge(detection);
+            await().until(
+                            () -> handler.only().silence(),
+                            silence -> silence.compareTo(TIMEOUT) < 0);
         }
         assertThat(probe.ask("EchoRequest", "{}").type()).isEqualTo("EchoResponse");
         assertThat(handler.disconnected).isEmpty();
@@ -76,60 +59,58 @@ final class LivenessTest {
 
     @Test
     void keepsAConnectionWithRequestsButWithoutAStream() {
-        with(RunningEngine.limits(SHORT, LONG));
+        with(RunningEngine.limits(TIMEOUT, NEVER));
         RpcProbe probe = engine.probe().setUp(SETUP);
         probe.cancelStream();
-        long until = System.nanoTime() + SHORT.multipliedBy(5).toNanos();
-        await().pollInterval(Duration.ofMillis(50))
-                .until(
-                        () -> {
-                            probe.ask("HealthCheckRequest", "{}");
-                            return System.nanoTime() > until;
-                        });
+        for (int i = 0; i < 10; i++) {
+            engine.clock.pass(TIMEOUT.dividedBy(2));
+            probe.ask("HealthCheckRequest", "{}");
+        }
         assertThat(handler.disconnected).isEmpty();
     }
 
     @Test
     void endsAStreamWithoutASetUp() {
-        with(RunningEngine.limits(LONG, LONG));
+        with(RunningEngine.limits(NEVER, NEVER));
         RpcProbe probe = engine.probe().openStream();
-        Status end = RpcProbe.await(probe.streamEnd());
+        Status end = engine.clock.passDuring(probe.streamEnd()::get);
         assertThat(end.getCode()).isEqualTo(Status.Code.DEADLINE_EXCEEDED);
     }
 
     @Test
     void closesAConnectionWithoutASetUp() throws IOException {
-        with(RunningEngine.limits(SHORT, LONG));
+        with(RunningEngine.limits(TIMEOUT, NEVER));
         try (Socket socket = engine.socket()) {
             socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII));
             socket.getOutputStream().write(new byte[] {0, 0, 0, 4, 0, 0, 0, 0, 0});
-            assertThat(socket.getInputStream().readAllBytes()).isNotEmpty();
+            assertThat(engine.clock.passDuring(socket.getInputStream()::readAllBytes)).isNotEmpty();
         }
     }
 
     @Test
     void closesASilentSocket() throws IOException {
-        with(RunningEngine.limits(LONG, LONG));
+        with(RunningEngine.limits(NEVER, NEVER));
         try (Socket socket = engine.socket()) {
-            assertThat(socket.getInputStream().readAllBytes()).isNotNull();
+            assertThat(engine.clock.passDuring(socket.getInputStream()::readAllBytes)).isNotNull();
         }
     }
 
     @Test
     void closesAClientThatDoesNotReadItsPushes() {
-        with(RunningEngine.limits(LONG, SHORT));
+        with(RunningEngine.limits(NEVER, TIMEOUT));
         RpcProbe probe = engine.probe().setUp(SETUP);
         probe.stopReading();
         for (int n = 0; n < 10; n++) {
             handler.only().offer(new RecordedPush("key" + n, BIG));
         }
-        await().until(() -> handler.disconnected.size(), seen -> seen == 1);
+        engine.clock.passDuring(
+                () -> await().until(() -> handler.disconnected.size(), seen -> seen == 1));
         assertThat(handler.only().offer(new RecordedPush("a", "{}"))).isFalse();
     }
 
     @Test
     void closesAClientWithTooManyWaitingPushes() {
-        GrpcLimits standard = RunningEngine.limits(LONG, LONG);
+        GrpcLimits standard = RunningEngine.limits(NEVER, NEVER);
         with(
                 new GrpcLimits(
                         standard.inbound(),
@@ -150,7 +131,7 @@ final class LivenessTest {
 
     @Test
     void closesAClientThatDoesNotReadItsResponses() {
-        GrpcLimits limits = RunningEngine.limits(LONG, SHORT);
+        GrpcLimits limits = RunningEngine.limits(NEVER, TIMEOUT);
         with(
                 new GrpcLimits(
                         limits.inbound(),
@@ -162,17 +143,18 @@ final class LivenessTest {
         for (int n = 0; n < 20; n++) {
             var _ = probe.askWithoutReading(request);
         }
-        await().until(() -> handler.disconnected.size(), seen -> seen == 1);
+        engine.clock.passDuring(
+                () -> await().until(() -> handler.disconnected.size(), seen -> seen == 1));
     }
 
     @Test
     void delaysPushesWhileTooManyAreUnacknowledged() {
-        GrpcLimits standard = RunningEngine.limits(LONG, LONG);
+        GrpcLimits standard = RunningEngine.limits(NEVER, NEVER);
         with(
                 new GrpcLimits(
                         standard.inbound(),
                         new GrpcLimits.OutboundLimits(1000, 3, 1 << 20, 1L << 30),
-                        new GrpcLimits.Timeouts(LONG, SHORT, LONG, LONG, LONG, LONG)));
+                        standard.timeouts()));
         RpcProbe probe = engine.probe().setUp(SETUP);
         for (int n = 0; n < 10; n++) {
             handler.only().offer(new RecordedPush("key" + n, "{}"));

@@ -1,5 +1,7 @@
 package dev.pharos.server.api.grpc;
 
+import static dev.pharos.server.api.net.LoopClock.NEVER;
+import static dev.pharos.server.api.net.LoopClock.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -37,15 +39,14 @@ final class PushPausesTest {
     void sendsWhatItHeldToAClientThatAcknowledgesNothing() {
         engine.close();
         handler.connected.clear();
-        engine =
-                RunningEngine.ready(
-                        RunningEngine.limits(Duration.ofMinutes(1), Duration.ofMinutes(1)),
-                        handler);
+        engine = RunningEngine.ready(RunningEngine.limits(NEVER, NEVER), handler);
         probe = engine.probe().setUp("{}");
 
         offer("config", 1);
         probe.next();
         offer("config", 2);
+        engine.clock.pass(TIMEOUT);
+
         assertThat(RpcProbe.json(probe.next())).endsWith("\"n\":2}");
     }
 
@@ -62,10 +63,11 @@ final class PushPausesTest {
     void holdsPushesBehindAnAnswerAboutTheSameSubject() {
         GrpcConnection connection = handler.only();
         connection.pause(List.of("config"), PAUSE);
-        connection.pause(List.of("config"), Duration.ofSeconds(3)); // until after both offers
+        connection.pause(List.of("config"), Duration.ofSeconds(10));
         offer("config", 1);
         offer("other", 2);
         assertThat(RpcProbe.json(probe.next())).endsWith("\"n\":2}");
+        engine.clock.pass(Duration.ofSeconds(10));
         assertThat(RpcProbe.json(probe.next())).endsWith("\"n\":1}");
     }
 

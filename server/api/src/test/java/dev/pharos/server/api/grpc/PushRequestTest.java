@@ -1,5 +1,7 @@
 package dev.pharos.server.api.grpc;
 
+import static dev.pharos.server.api.net.LoopClock.NEVER;
+import static dev.pharos.server.api.net.LoopClock.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,9 +19,7 @@ final class PushRequestTest {
     private static final String BIG = "{\"pad\":\"" + "x".repeat(40_000) + "\",\"n\":";
 
     private final ScriptedPayloadHandler handler = new ScriptedPayloadHandler();
-    private RunningEngine engine =
-            RunningEngine.ready(
-                    RunningEngine.limits(Duration.ofMinutes(1), Duration.ofMinutes(1)), handler);
+    private RunningEngine engine = RunningEngine.ready(RunningEngine.limits(NEVER, NEVER), handler);
 
     @AfterEach
     void stop() {
@@ -88,6 +88,8 @@ final class PushRequestTest {
         Payload other = probe.next();
         probe.acknowledge(other);
         assertThat(RpcProbe.await(second.outcome)).isEqualTo("acknowledged");
+        assertThat(first.outcome).isNotDone();
+        engine.clock.pass(TIMEOUT);
         assertThat(RpcProbe.await(first.outcome)).isEqualTo("missing");
         probe.acknowledge(arrived);
         assertThat(probe.ask("EchoRequest", "{}").type()).isEqualTo("EchoResponse");

@@ -1,6 +1,9 @@
 package dev.pharos.server.api.grpc;
 
+import static dev.pharos.server.api.net.LoopClock.TIMEOUT;
+
 import dev.pharos.server.api.net.EventLoops;
+import dev.pharos.server.api.net.LoopClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -14,7 +17,8 @@ import java.util.concurrent.TimeUnit;
 
 /** A started gRPC server on a free port, with a handler of the test and its clients. */
 final class RunningEngine implements AutoCloseable {
-    private final EventLoops loops = new EventLoops(1);
+    final LoopClock clock = new LoopClock(1);
+    private final EventLoops loops = clock.loops();
     final GrpcServer server;
     private final List<RpcProbe> probes = new ArrayList<>();
 
@@ -76,16 +80,14 @@ final class RunningEngine implements AutoCloseable {
     }
 
     /**
-     * Returns limits with short timeouts, which are still longer than a busy machine needs to
-     * respond.
+     * Returns limits with these two timeouts. The other timeouts end when a test moves the clock.
      */
     static GrpcLimits limits(Duration silence, Duration blocked) {
         GrpcLimits standard = GrpcLimits.STANDARD;
-        Duration enough = Duration.ofSeconds(6);
+        Duration quiet = standard.timeouts().quietAfterSetup();
         return new GrpcLimits(
                 standard.inbound(),
                 standard.outbound(),
-                new GrpcLimits.Timeouts(
-                        enough, Duration.ofMillis(100), silence, enough, enough, blocked));
+                new GrpcLimits.Timeouts(TIMEOUT, quiet, silence, TIMEOUT, TIMEOUT, blocked));
     }
 }

@@ -1,5 +1,7 @@
 package dev.pharos.server.api.http;
 
+import static dev.pharos.server.api.net.LoopClock.NEVER;
+import static dev.pharos.server.api.net.LoopClock.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,10 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that the server enforces its limits, and serves other clients meanwhile. */
 @Order(2)
 final class HttpLimitsTest {
-    /** Long enough for a client on a busy machine to send its request. */
-    private static final Duration SHORT = Duration.ofSeconds(3);
 
-    private static final Duration LONG = RunningServer.LONG;
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final int HEAD_MAX = 16 << 10;
     private static final int BODY_MAX = 1 << 20;
@@ -107,7 +106,7 @@ final class HttpLimitsTest {
 
     @Test
     void refusesARequestThatTakesTooLong() throws IOException {
-        try (RunningServer server = serverWith(new Timeouts(LONG, SHORT, LONG, SHORT))) {
+        try (RunningServer server = serverWith(new Timeouts(NEVER, TIMEOUT, NEVER, TIMEOUT))) {
             RawHttpClient line = server.connect().send("GET /t/ec");
             RawHttpClient head =
                     server.connect().send("GET /t/echo HTTP/1.1\r\nHost: x\r\nA: b\r\n");
@@ -116,7 +115,7 @@ final class HttpLimitsTest {
             RawHttpClient behind = server.connect().ask("GET", "/t/echo?a=1").send("GET /t/ec");
             assertThat(behind.response().status()).isEqualTo(200);
             for (RawHttpClient client : List.of(line, head, body, behind)) {
-                assertThat(client.response().status()).isEqualTo(408);
+                assertThat(server.clock.passDuring(client::response).status()).isEqualTo(408);
                 assertThat(client.isEnded()).isTrue();
             }
             assertThat(server.serves()).isTrue();
@@ -125,22 +124,27 @@ final class HttpLimitsTest {
 
     @Test
     void closesIdleConnections() throws IOException {
-        try (RunningServer server = serverWith(new Timeouts(SHORT, LONG, LONG, SHORT))) {
+        try (RunningServer server = serverWith(new Timeouts(TIMEOUT, NEVER, NEVER, TIMEOUT))) {
             RawHttpClient mute = server.connect();
             RawHttpClient used = server.connect().ask("GET", "/t/echo?a=1");
             assertThat(used.response().status()).isEqualTo(200);
-            assertThat(mute.isEnded()).isTrue();
-            assertThat(used.isEnded()).isTrue();
-            await().until(() -> server.server.parts.connections(), seen -> seen.isEmpty());
+            assertThat(server.clock.passDuring(mute::isEnded)).isTrue();
+            assertThat(server.clock.passDuring(used::isEnded)).isTrue();
+            server.clock.passDuring(
+                    () ->
+                            await().until(
+                                            () -> server.server.parts.connections(),
+                                            seen -> seen.isEmpty()));
         }
     }
 
     @Test
     void keepsConnectionsOfParkedCalls() throws IOException {
-        try (RunningServer server = serverWith(new Timeouts(SHORT, SHORT, SHORT, SHORT))) {
+        try (RunningServer server = serverWith(new Timeouts(TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT))) {
             RawHttpClient parked = server.connect().ask("GET", "/t/park?id=a");
+            await().until(() -> server.parked.containsKey("a"));
             RawHttpClient idle = server.connect();
-            assertThat(idle.isEnded()).isTrue();
+            assertThat(server.clock.passDuring(idle::isEnded)).isTrue();
             server.answerParked("a", "at last");
             assertThat(parked.response().body()).isEqualTo("at last");
         }
@@ -148,10 +152,16 @@ final class HttpLimitsTest {
 
     @Test
     void closesAConnectionWhoseClientDoesNotRead() throws IOException {
-        try (RunningServer server = serverWith(new Timeouts(LONG, LONG, SHORT, SHORT))) {
+        try (RunningServer server = serverWith(new Timeouts(NEVER, NEVER, TIMEOUT, TIMEOUT))) {
             RawHttpClient client = server.connect().ask("GET", "/t/big?bytes=50000000");
-            var _ = client.receives(LONG); // the server has accepted the connection
-            await().until(() -> server.server.parts.connections(), seen -> seen.isEmpty());
+            var _ =
+                    client.receives(
+                            Duration.ofMinutes(1)); // the server has accepted the connection
+            server.clock.passDuring(
+                    () ->
+                            await().until(
+                                            () -> server.server.parts.connections(),
+                                            seen -> seen.isEmpty()));
             assertThat(client.isEnded()).isTrue();
             assertThat(server.serves()).isTrue();
         }

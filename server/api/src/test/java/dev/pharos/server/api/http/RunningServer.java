@@ -9,6 +9,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.Router.Section;
 import dev.pharos.server.api.net.EventLoops;
+import dev.pharos.server.api.net.LoopClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -58,7 +59,8 @@ final class RunningServer implements AutoCloseable {
                 }
             };
 
-    final EventLoops loops = new EventLoops(2);
+    final LoopClock clock = new LoopClock(2);
+    final EventLoops loops = clock.loops();
     final HttpServer server;
     final int port;
     final Map<String, CompletableFuture<HttpResponse>> parked = new ConcurrentHashMap<>();

@@ -394,7 +394,7 @@ final class NamingV1Test {
     @Test
     void pushesChangesOverUdpWhileTheClientQueries() throws IOException {
         try (DatagramSocket client = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            client.setSoTimeout(300_000);
+            client.setSoTimeout(60_000);
             String list =
                     "instance/list?serviceName=s&clientIP=127.0.0.1&udpPort="
                             + client.getLocalPort();

@@ -24,12 +24,13 @@ final class UdpSenderTest {
     private static final InetSocketAddress HERE =
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
-    private final EventLoops loops = new EventLoops(1);
+    private final LoopClock clock = new LoopClock(1);
+    private final EventLoops loops = clock.loops();
     private final DatagramSocket client = new DatagramSocket(HERE);
     private final UdpSender sender = open(Duration.ofMinutes(5));
 
     UdpSenderTest() throws IOException {
-        client.setSoTimeout(300_000);
+        client.setSoTimeout(60_000);
     }
 
     /** {@code patience} is the timeout of an acknowledgement. */
@@ -93,10 +94,12 @@ final class UdpSenderTest {
     @Test
     void sendsAnUnacknowledgedPacketTwice() throws Exception {
         RecordedDelivery delivery = new RecordedDelivery();
-        try (UdpSender hasty = open(Duration.ofMillis(100))) {
+        try (UdpSender hasty = open(LoopClock.TIMEOUT)) {
             hasty.send(receiver(), 8, "again".getBytes(UTF_8), delivery);
             assertThat(received()).asString(UTF_8).isEqualTo("again");
+            clock.pass(LoopClock.TIMEOUT);
             assertThat(received()).asString(UTF_8).isEqualTo("again");
+            clock.pass(LoopClock.TIMEOUT);
             Awaitility.await("the packet is given up")
                     .until(() -> hasty.budget().used(), seen -> seen == 0);
             assertThat(delivery.delivery).isNotDone();
