@@ -164,11 +164,13 @@ public final class ClientProcess implements AutoCloseable {
         }
     }
 
-    /** Returns whether a query succeeds and returns instances at exactly these addresses. */
-    public boolean finds(String service, Set<String> addresses) {
+    /** Fails unless a query succeeds and returns instances at exactly these addresses. */
+    public void assertFinds(String service, Set<String> addresses) {
         DriverMessage reply = attempt("query", "service", service);
-        return reply.need("ok").equals("true")
-                && SeenInstance.addresses(reply.instances()).equals(addresses);
+        if (!reply.need("ok").equals("true")
+                || !SeenInstance.addresses(reply.instances()).equals(addresses)) {
+            throw failure("expected " + addresses + ", but the query returned " + reply.text());
+        }
     }
 
     /** Waits until the subscriber receives an expected list of instances. */
@@ -243,7 +245,14 @@ public final class ClientProcess implements AutoCloseable {
 
     /** Waits until the client has logged this text. */
     public void expectLogged(String text) {
-        Awaitility.await(name + " logs " + text).atMost(ARRIVAL).until(() -> hasLogged(text));
+        Awaitility.await(name + " logs " + text)
+                .atMost(ARRIVAL)
+                .untilAsserted(
+                        () -> {
+                            if (!hasLogged(text)) {
+                                throw failure("not logged: " + text);
+                            }
+                        });
     }
 
     /** Returns whether the client's log contains this text. */

@@ -189,18 +189,31 @@ public final class Curl implements AutoCloseable {
         return ask("GET", "/v1/ns/instance/list", "serviceName", service, "healthyOnly", "true");
     }
 
-    /**
-     * Returns whether the node takes part in its Raft group: then it passes the barrier of a strong
-     * read. The read is of services, because with MySQL one of configurations needs no leader.
-     */
+    /** Returns whether the node answers a strong read, which needs a leader. */
     public boolean takesPart() {
-        String[] strong = {"consistency", "strong", "pageNo", "1", "pageSize", "1"};
-        return send("GET", "/v1/ns/service/list", strong).statusCode() == HTTP_OK;
+        return readStrongly().statusCode() == HTTP_OK;
     }
 
-    /** Returns whether the node takes part, and sees so many living members that vote. */
-    public boolean isInClusterOf(int members) {
-        return send("GET", "/serverlist").body().lines().count() == members && takesPart();
+    /** Fails with the node's response unless the node {@link #takesPart}. */
+    public void assertTakesPart() {
+        HttpResponse<String> response = readStrongly();
+        if (response.statusCode() != HTTP_OK) {
+            throw new AssertionError(response + " " + response.body());
+        }
+    }
+
+    private HttpResponse<String> readStrongly() {
+        String[] strong = {"consistency", "strong", "pageNo", "1", "pageSize", "1"};
+        return send("GET", "/v1/ns/service/list", strong);
+    }
+
+    /** Fails unless the node takes part, and sees so many living members that vote. */
+    public void assertInClusterOf(int members) {
+        List<String> seen = send("GET", "/serverlist").body().lines().toList();
+        if (seen.size() != members) {
+            throw new AssertionError("expected " + members + " members, but the node sees " + seen);
+        }
+        assertTakesPart();
     }
 
     @Override

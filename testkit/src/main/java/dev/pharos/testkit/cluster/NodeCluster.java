@@ -110,7 +110,7 @@ public final class NodeCluster implements AutoCloseable {
         try (Curl curl = new Curl(node.address())) {
             Awaitility.await(node.address() + " is a member")
                     .atMost(TIMEOUT)
-                    .until(() -> curl.isInClusterOf(nodes.size()));
+                    .untilAsserted(() -> curl.assertInClusterOf(nodes.size()));
             // A new member opens its database only after another member has confirmed it.
             Awaitility.await(node.address() + " accepts durable writes")
                     .atMost(TIMEOUT)

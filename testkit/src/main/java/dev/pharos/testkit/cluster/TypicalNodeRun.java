@@ -90,7 +90,7 @@ final class TypicalNodeRun {
                     .ignoreException(UncheckedIOException.class)
                     .failFast("a node has ended", () -> !nodes.stream().allMatch(Process::isAlive))
                     .atMost(TIMEOUT)
-                    .until(() -> curl.isInClusterOf(2));
+                    .untilAsserted(() -> curl.assertInClusterOf(2));
         }
     }
 

@@ -325,7 +325,11 @@ final class ClientScenario implements AutoCloseable {
         // The instance is shown at once if it was registered long enough before the kill.
         Awaitility.await("instance shown and provider connected")
                 .atMost(EXPIRED)
-                .until(() -> curl.instances(service).contains("20.18.7.1") && reaches(service));
+                .untilAsserted(
+                        () -> {
+                            assertThat(curl.instances(service)).contains("20.18.7.1");
+                            assertThat(reaches(service)).isTrue();
+                        });
         expectAnother(service, first);
         provider.publish(dataId, "after");
         subscriber.expectContent(dataId, "after", EXPIRED);
@@ -349,11 +353,12 @@ final class ClientScenario implements AutoCloseable {
         curl.ask("GET", "/v2/core/loader/reloadCurrent", "count", "0");
         Awaitility.await("all clients have reconnected")
                 .atMost(EXPIRED)
-                .until(
-                        () ->
-                                Collections.disjoint(before, connections())
-                                        && curl.instances(service).contains("20.18.7.1")
-                                        && reaches(service));
+                .untilAsserted(
+                        () -> {
+                            assertThat(Collections.disjoint(before, connections())).isTrue();
+                            assertThat(curl.instances(service)).contains("20.18.7.1");
+                            assertThat(reaches(service)).isTrue();
+                        });
         expectAnother(service, first);
     }
 

@@ -60,7 +60,7 @@ final class ExampleProcess implements AutoCloseable {
         await(text + "; see " + log)
                 .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(200))
-                .until(() -> !process.isAlive() || newOutput().contains(text));
+                .until(this::newOutput, seen -> !process.isAlive() || seen.contains(text));
         assertThat(process.isAlive()).as("the application runs; see %s", log).isTrue();
     }
 

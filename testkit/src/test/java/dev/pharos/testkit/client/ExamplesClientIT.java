@@ -95,7 +95,7 @@ final class ExamplesClientIT {
 
             await("its end").until(() -> !running.isAlive());
             await("the end of its processes")
-                    .until(() -> started.stream().noneMatch(ProcessHandle::isAlive));
+                    .untilAsserted(() -> assertThat(started).noneMatch(ProcessHandle::isAlive));
             await().untilAsserted(() -> assertNotRegistered(host));
         }
     }
@@ -212,9 +212,8 @@ final class ExamplesClientIT {
                     await(text + "; see " + log())
                             .atMost(STARTED)
                             .until(
-                                    () ->
-                                            !running.isAlive()
-                                                    || Files.readString(log()).contains(text));
+                                    () -> Files.readString(log()),
+                                    seen -> !running.isAlive() || seen.contains(text));
                     assertThat(log()).content().contains(text);
                 }
             }

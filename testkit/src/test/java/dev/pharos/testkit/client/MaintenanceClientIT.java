@@ -126,7 +126,7 @@ final class MaintenanceClientIT {
         node.stop();
         node.restart();
         try (Curl curl = new Curl(node.address())) {
-            await().until(curl::takesPart);
+            await().untilAsserted(curl::assertTakesPart);
         }
         clients.forEach(client -> client.awaitRounds(4));
     }

@@ -52,7 +52,7 @@ final class ProxyClientIT {
                         client.expectContent(CONFIG, content, SOON);
                         Awaitility.await("list " + content)
                                 .atMost(SOON)
-                                .until(() -> client.finds(SERVICE, all));
+                                .untilAsserted(() -> client.assertFinds(SERVICE, all));
                     }
                     node.restart();
                     cluster.awaitLeader();

@@ -3,7 +3,6 @@ package dev.pharos.testkit.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,7 +144,7 @@ final class SkillsClientIT {
                 .isEqualTo("1.0.0 for you");
         client.call("ai-get", "what", "subscription", "name", name);
         publishPrompt(name, "1.0.1");
-        await().until(() -> client.hasLogged("the prompt is now 1.0.1"));
+        client.expectLogged("the prompt is now 1.0.1");
     }
 
     private void publishPrompt(String name, String version) {

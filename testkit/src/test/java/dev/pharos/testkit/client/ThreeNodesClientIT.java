@@ -110,7 +110,7 @@ final class ThreeNodesClientIT {
                 client.expectContent(dataId, content, AFTER_A_KILL);
                 Awaitility.await("queries " + content)
                         .atMost(AFTER_A_KILL)
-                        .until(() -> client.finds(service, allAddresses));
+                        .untilAsserted(() -> client.assertFinds(service, allAddresses));
             }
             node.restart();
             cluster.awaitLeader();

@@ -78,7 +78,10 @@ final class FrozenNodeFaultIT {
             frozen.freeze();
 
             await().pollInterval(Duration.ofMillis(20))
-                    .until(() -> others.stream().allMatch(node -> followsAnother(node, frozen)));
+                    .untilAsserted(
+                            () ->
+                                    assertThat(others)
+                                            .allMatch(node -> followsAnother(node, frozen)));
         }
     }
 

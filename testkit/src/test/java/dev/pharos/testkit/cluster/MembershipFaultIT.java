@@ -90,7 +90,7 @@ final class MembershipFaultIT {
 
             replacesTheLeader();
             assertThat(subscriber.drainInstances("moves")).noneMatch(List::isEmpty);
-            assertThat(subscriber.finds("moves", Set.of("127.0.0.9:80"))).isTrue();
+            subscriber.assertFinds("moves", Set.of("127.0.0.9:80"));
         }
     }
 
@@ -194,13 +194,14 @@ final class MembershipFaultIT {
     private void awaitServing(int... all) {
         for (int node : all) {
             try (Curl curl = new Curl(address(node))) {
-                await().until(
-                                () ->
-                                        curl.takesPart()
-                                                && curl.send("GET", READINESS).statusCode() == 200
-                                                && curl.send("GET", "/v1/cs/configs", CONFIG)
-                                                        .body()
-                                                        .equals("1"));
+                await().untilAsserted(
+                                () -> {
+                                    assertThat(curl.takesPart()).isTrue();
+                                    assertThat(curl.send("GET", READINESS).statusCode())
+                                            .isEqualTo(200);
+                                    assertThat(curl.send("GET", "/v1/cs/configs", CONFIG).body())
+                                            .isEqualTo("1");
+                                });
             }
         }
     }

@@ -150,7 +150,7 @@ final class ScriptTest {
                 .endsWith(") has been stopped")
                 .contains("pharos: interrupted; the node");
         // A child process by which the script looks for flags may end a moment later.
-        Awaitility.await().until(() -> nodes.stream().noneMatch(ProcessHandle::isAlive));
+        Awaitility.await().untilAsserted(() -> assertThat(nodes).noneMatch(ProcessHandle::isAlive));
         assertThat(run("status", "--data", data.toString()).code()).isEqualTo(3);
     }
 
@@ -162,7 +162,12 @@ final class ScriptTest {
         java = jvmThatFailsOnSigterm().toString();
         Process start = launch("start", "--background", "--data=" + data, "--port=0");
         Path logs = data.resolve("logs");
-        Awaitility.await().until(() -> Files.exists(logs) && saidIn(logs).contains("it has begun"));
+        Awaitility.await()
+                .untilAsserted(
+                        () -> {
+                            assertThat(Files.exists(logs)).isTrue();
+                            assertThat(saidIn(logs)).contains("it has begun");
+                        });
 
         start.toHandle().destroy();
 

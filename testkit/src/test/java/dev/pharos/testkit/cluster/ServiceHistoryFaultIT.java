@@ -153,7 +153,7 @@ final class ServiceHistoryFaultIT {
     private static void awaitEverywhere(List<NodeProcess> nodes, Predicate<String> instances) {
         for (NodeProcess node : nodes) {
             try (Curl curl = new Curl(node.address())) {
-                await().until(() -> instances.test(curl.instances("orders")));
+                await().until(() -> curl.instances("orders"), instances);
             }
         }
     }

@@ -77,7 +77,11 @@ final class WebhookFaultIT {
                 follower.ask("DELETE", "/v1/ns/instance", instance);
                 leader.kill();
                 isUp = true;
-                await().until(() -> count("\"last\"") > 0 && count("entry-refused") > 0);
+                await().untilAsserted(
+                                () -> {
+                                    assertThat(count("\"last\"")).isGreaterThan(0);
+                                    assertThat(count("entry-refused")).isGreaterThan(0);
+                                });
                 await().until(() -> count("service.down"), seen -> seen > 0);
                 cluster.awaitLeader();
                 await().until(
@@ -118,7 +122,11 @@ final class WebhookFaultIT {
                 node.kill();
                 isUp = true;
                 node.restart();
-                await().until(() -> count("\"formal\"") > 0 && count("tag_blue") > 0);
+                await().untilAsserted(
+                                () -> {
+                                    assertThat(count("\"formal\"")).isGreaterThan(0);
+                                    assertThat(count("tag_blue")).isGreaterThan(0);
+                                });
                 node.curl().remove("g", "gray", "tag", "blue");
                 await().until(() -> count("gray.removed"), seen -> seen > 0);
                 assertThat(List.of(count("earlier"), count("\"formal\""), count("tag_blue")))

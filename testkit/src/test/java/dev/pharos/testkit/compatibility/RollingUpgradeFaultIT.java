@@ -153,7 +153,10 @@ final class RollingUpgradeFaultIT {
         node.restartWith(ServerBuild.current());
         cluster.awaitLeader();
         Awaitility.await("all nodes are up")
-                .until(() -> run(node, "status").split(" UP ", -1).length > cluster.nodes().size());
+                .untilAsserted(
+                        () ->
+                                assertThat(run(node, "status").split(" UP ", -1).length)
+                                        .isGreaterThan(cluster.nodes().size()));
     }
 
     private static void addUserAndNamespace(NodeProcess node, String name) {

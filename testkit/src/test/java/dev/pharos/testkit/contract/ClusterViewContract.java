@@ -85,7 +85,7 @@ final class ClusterViewContract {
             await().until(() -> lives(views.getFirst()), seen -> seen == 2);
             return views.getFirst();
         }
-        await().until(() -> views.stream().allMatch(each -> isWhole(each.now())));
+        await().untilAsserted(() -> assertThat(views).allMatch(each -> isWhole(each.now())));
         if (kind != Kind.LEFT) {
             while (!views.get(place).now().isLeading()) {
                 place++;

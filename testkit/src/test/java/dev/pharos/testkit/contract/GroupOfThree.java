@@ -1,5 +1,6 @@
 package dev.pharos.testkit.contract;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.command.Command;
@@ -80,7 +81,7 @@ public final class GroupOfThree implements CommandLog {
                 await().until(() -> isAdded(founder, other.id));
             }
         }
-        await().until(() -> nodes.stream().allMatch(node -> follows(node, founder.id)));
+        await().untilAsserted(() -> assertThat(nodes).allMatch(node -> follows(node, founder.id)));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.pharos.testkit.contract;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.command.FeatureLevel;
@@ -49,7 +50,7 @@ public final class OneOfThree implements EphemeralCommandLog, AutoCloseable {
         }
         List<PeerTarget> all = links.stream().map(InProcessPeers::target).toList();
         links.forEach(connections -> connections.setTargets(all));
-        await().until(() -> IDS.stream().allMatch(this::reachesAll));
+        await().untilAsserted(() -> assertThat(IDS).allMatch(this::reachesAll));
         List<CompletionStage<EphemeralReplication>> starts = new ArrayList<>();
         for (int i = 0; i < IDS.size(); i++) {
             starts.add(start(i, i == 0 ? first : stateMachine()));

@@ -162,7 +162,8 @@ final class AccountSyncTest {
                     .isEqualTo("[[ann, ROLE_ADMIN], [bob, dev]]");
             curl.ask("DELETE", users, "username", "eve", "accessToken", ann);
             curl.ask("PUT", users, "username", "bob", "newPassword", "new", "accessToken", ann);
-            awaitPassword("in the table").until(() -> HASHER.matches("new", hash("bob")));
+            awaitPassword("in the table")
+                    .until(() -> hash("bob"), stored -> HASHER.matches("new", stored));
             assertThat(
                             rows("SELECT username FROM users WHERE enabled ORDER BY username")
                                     .toString())
@@ -227,9 +228,11 @@ final class AccountSyncTest {
             assertThat(HASHER.matches("nacos", hash("nacos"))).isTrue();
 
             String chosen = settle(node, curl, "pharos user reset nacos");
-            awaitPassword("in the table").until(() -> HASHER.matches(chosen, hash("nacos")));
+            awaitPassword("in the table")
+                    .until(() -> hash("nacos"), stored -> HASHER.matches(chosen, stored));
             String other = settle(node, curl, "pharos user add root --admin");
-            awaitPassword("in the table").until(() -> HASHER.matches(other, hash("root")));
+            awaitPassword("in the table")
+                    .until(() -> hash("root"), stored -> HASHER.matches(other, stored));
             assertThat(curl.ask("GET", "/actuator/health")).doesNotContain("default-password");
         }
     }

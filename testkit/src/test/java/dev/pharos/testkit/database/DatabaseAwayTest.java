@@ -124,7 +124,10 @@ final class DatabaseAwayTest {
         await("writes")
                 .atMost(BACK.plus(BUSY))
                 .ignoreExceptions()
-                .until(() -> node.run(publication("a", text)) instanceof ConfigOutcome.Done);
+                .untilAsserted(
+                        () ->
+                                assertThat(node.run(publication("a", text)))
+                                        .isInstanceOf(ConfigOutcome.Done.class));
         assertThat(node.text("a")).isEqualTo(text);
     }
 
@@ -244,10 +247,11 @@ final class DatabaseAwayTest {
             server.kill();
 
             await().until(() -> cutOff.log().incompleteReason(), seen -> seen.isPresent());
-            await().until(
-                            () ->
-                                    !member.log().freshness().isCurrent()
-                                            && member.log().incompleteReason().isEmpty());
+            await().untilAsserted(
+                            () -> {
+                                assertThat(member.log().freshness().isCurrent()).isFalse();
+                                assertThat(member.log().incompleteReason()).isEmpty();
+                            });
             assertThat(member.text("a")).isEqualTo("one");
             assertThat(standalone.log().incompleteReason()).isEmpty();
         }
@@ -393,7 +397,10 @@ final class DatabaseAwayTest {
                 StorageNode node = StorageNode.start(through(proxy, BACK))) {
             node.run(publication("a", "one"));
             proxy.muteAfterCommit();
-            await().until(() -> refusal(node) instanceof Fault.OutcomeUnknown);
+            await().untilAsserted(
+                            () ->
+                                    assertThat(refusal(node))
+                                            .isInstanceOf(Fault.OutcomeUnknown.class));
             node.awaitText("a", "refused"); // the text of that write, which was committed
             awaitBack(node, "two");
         }

@@ -327,7 +327,11 @@ final class DatabaseLogTest {
                 long now = System.currentTimeMillis();
                 one.run(new ConfigCommand.PurgeHistory(now - 3_600_000, 100, now));
                 await().until(() -> two.configs().history(key("a")).size(), seen -> seen == 1);
-                await().until(() -> count("his_config_info") == 1 && count("pharos_change") == 1);
+                await().untilAsserted(
+                                () -> {
+                                    assertThat(count("his_config_info")).isEqualTo(1);
+                                    assertThat(count("pharos_change")).isEqualTo(1);
+                                });
                 one.run(publication("a", "third"));
                 two.awaitText("a", "third");
             }

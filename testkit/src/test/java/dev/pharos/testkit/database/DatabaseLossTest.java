@@ -94,10 +94,11 @@ final class DatabaseLossTest {
 
         for (NodeProcess node : List.of(first, second)) {
             awaitContent(node, "a", "old");
-            await().until(
-                            () ->
-                                    health(node).contains("changes-lost")
-                                            && !health(node).contains("database-replaced"));
+            await().untilAsserted(
+                            () -> {
+                                assertThat(health(node)).contains("changes-lost");
+                                assertThat(health(node)).doesNotContain("database-replaced");
+                            });
             assertThat(node.curl().tryRead("g", "b").statusCode()).isEqualTo(404);
             assertThat(SetAside.contents(node))
                     .containsExactly(entry("g/a", "new"), entry("g/b", "new"));

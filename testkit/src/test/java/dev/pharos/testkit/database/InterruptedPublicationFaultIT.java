@@ -83,8 +83,9 @@ final class InterruptedPublicationFaultIT {
             await().until(
                             () -> {
                                 beginToPublish(id);
-                                return show(id).contains("\"status\":\"PUBLISHING\"");
-                            });
+                                return show(id);
+                            },
+                            seen -> seen.contains("\"status\":\"PUBLISHING\""));
             node.kill();
         }
         node.restart();
@@ -97,8 +98,9 @@ final class InterruptedPublicationFaultIT {
         await().until(
                         () -> {
                             curl.send("POST", REQUEST + "/publish", "id", id);
-                            return show(id).contains("\"status\":\"PUBLISHED\"");
-                        });
+                            return show(id);
+                        },
+                        seen -> seen.contains("\"status\":\"PUBLISHED\""));
         assertThat(contents("before")).hasSize(2);
     }
 

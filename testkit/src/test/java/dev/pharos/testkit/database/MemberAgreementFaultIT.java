@@ -252,7 +252,7 @@ final class MemberAgreementFaultIT {
             await().until(
                             () -> curl.send("GET", READINESS).body(),
                             seen -> seen.contains("is configured for"));
-            await().until(() -> curl.isInClusterOf(3));
+            await().untilAsserted(() -> curl.assertInClusterOf(3));
             String[] app = {"dataId", "app", "group", "G", "content", "wrong"};
             assertThat(
                             List.of(

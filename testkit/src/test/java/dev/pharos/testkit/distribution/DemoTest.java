@@ -84,9 +84,8 @@ final class DemoTest {
         Process demo = start(port, output, flags);
         try (Curl last = new Curl("127.0.0.1:" + (port + 2))) {
             await().until(
-                            () ->
-                                    !demo.isAlive()
-                                            || Files.readString(output).contains("Ctrl-C ends"));
+                            () -> Files.readString(output),
+                            seen -> !demo.isAlive() || seen.contains("Ctrl-C ends"));
             String shown = Files.readString(output);
             Matcher login = LOGIN.matcher(shown);
             Matcher toTry = TO_TRY.matcher(shown);
@@ -128,7 +127,7 @@ final class DemoTest {
             assertThat(demo.waitFor()).isZero();
             assertThat(scratch).doesNotExist();
             assertThat(temp.resolve("real")).doesNotExist();
-            await().until(() -> started.stream().noneMatch(ProcessHandle::isAlive));
+            await().untilAsserted(() -> assertThat(started).noneMatch(ProcessHandle::isAlive));
         } finally {
             demo.destroy();
             demo.waitFor();

@@ -114,7 +114,7 @@ final class PlainContainer implements AutoCloseable {
         await(place.name() + " takes part")
                 .failFast(this::requireRunning)
                 .ignoreExceptionsInstanceOf(UncheckedIOException.class)
-                .until(curl::takesPart);
+                .untilAsserted(curl::assertTakesPart);
     }
 
     void requireRunning() throws IOException {

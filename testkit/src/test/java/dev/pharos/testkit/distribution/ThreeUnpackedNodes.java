@@ -60,7 +60,8 @@ record ThreeUnpackedNodes(List<UnpackedNode> unpackedNodes) implements AutoClose
             unpackedNode.start();
         }
         for (UnpackedNode unpackedNode : unpackedNodes) {
-            await().until(() -> unpackedNode.curl().isInClusterOf(unpackedNodes.size()));
+            await().untilAsserted(
+                            () -> unpackedNode.curl().assertInClusterOf(unpackedNodes.size()));
         }
     }
 

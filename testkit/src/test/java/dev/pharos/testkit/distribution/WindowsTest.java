@@ -135,7 +135,7 @@ final class WindowsTest {
             // Two nodes accept writes before the third has joined, but they cannot survive a kill.
             for (String member : members) {
                 try (Curl curl = new Curl(member)) {
-                    await().ignoreExceptions().until(() -> curl.isInClusterOf(3));
+                    await().ignoreExceptions().untilAsserted(() -> curl.assertInClusterOf(3));
                 }
             }
             await().ignoreExceptions()

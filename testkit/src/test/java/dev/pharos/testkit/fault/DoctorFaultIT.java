@@ -47,10 +47,18 @@ final class DoctorFaultIT {
 
             try (FaultyDisk _ = FaultyDisk.slow(node, Duration.ofMillis(500))) {
                 await().atMost(LONG)
-                        .until(() -> acceptsWrite(node) && health(node).contains("disk-slow"));
+                        .untilAsserted(
+                                () -> {
+                                    assertThat(acceptsWrite(node)).isTrue();
+                                    assertThat(health(node)).contains("disk-slow");
+                                });
             }
             await().atMost(LONG)
-                    .until(() -> acceptsWrite(node) && !health(node).contains("disk-slow"));
+                    .untilAsserted(
+                            () -> {
+                                assertThat(acceptsWrite(node)).isTrue();
+                                assertThat(health(node)).doesNotContain("disk-slow");
+                            });
 
             try (FaultyDisk _ = FaultyDisk.failing(node)) {
                 assertThat(acceptsWrite(node)).isFalse();
@@ -100,8 +108,9 @@ final class DoctorFaultIT {
                                                 "transferLeader",
                                                 "value",
                                                 cluster.follower().address());
-                                return health(first).contains("repeated-elections");
-                            });
+                                return health(first);
+                            },
+                            seen -> seen.contains("repeated-elections"));
         }
     }
 
@@ -155,7 +164,11 @@ final class DoctorFaultIT {
             awaitFinding(founder, "--without " + last.address() + "`");
             runCommands(doctor(founder).text(), founder);
             await().atMost(LONG)
-                    .until(() -> acceptsWrite(founder) && !health(founder).contains("not-founded"));
+                    .untilAsserted(
+                            () -> {
+                                assertThat(acceptsWrite(founder)).isTrue();
+                                assertThat(health(founder)).doesNotContain("not-founded");
+                            });
         }
     }
 

@@ -308,10 +308,12 @@ final class SickNodeFaultIT {
     /** Waits until the node has no trouble, and serves the value. */
     private void awaitCurrent(NodeProcess node, String dataId, String content) {
         await().until(() -> curl(node).tryRead("g", dataId).body(), seen -> seen.equals(content));
-        await().until(
-                        () ->
-                                curl(node).tryPublish("g", "probe", "1").statusCode() == 200
-                                        && problemOf(node, node).isEmpty());
+        await().untilAsserted(
+                        () -> {
+                            assertThat(curl(node).tryPublish("g", "probe", "1").statusCode())
+                                    .isEqualTo(200);
+                            assertThat(problemOf(node, node)).isEmpty();
+                        });
         await().until(() -> curl(node).send("GET", READINESS).statusCode(), seen -> seen == 200);
         await().until(() -> curl(node).tryRead("g", "unknown").statusCode(), seen -> seen == 404);
     }

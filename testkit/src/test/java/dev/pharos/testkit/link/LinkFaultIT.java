@@ -123,7 +123,7 @@ final class LinkFaultIT {
     private static void awaitAllMembers(NodeCluster cluster) {
         for (NodeProcess node : cluster.nodes()) {
             try (Curl curl = new Curl(node.address())) {
-                await().until(() -> curl.isInClusterOf(3));
+                await().untilAsserted(() -> curl.assertInClusterOf(3));
             }
         }
     }

@@ -128,7 +128,7 @@ final class LoginClusterFaultIT {
                                         seen -> seen.contains("\"resultCode\":200")));
         first.asAdmin("DELETE", LoginSite.TOKENS, "name", "shop");
         await().atMost(Duration.ofSeconds(1))
-                .until(() -> clients.stream().allMatch(client -> client.end().isDone()));
+                .untilAsserted(() -> assertThat(clients).allMatch(client -> client.end().isDone()));
         assertThat(sites).allMatch(site -> site.publish(secret).contains("revoked"));
         clients.forEach(GrpcTestClient::close);
     }

@@ -58,8 +58,9 @@ final class AccountDumpTest {
                     .until(
                             () -> {
                                 node.hurry(10);
-                                return counts(api).equals(List.of(2, 2, 0));
-                            });
+                                return counts(api);
+                            },
+                            seen -> seen.equals(List.of(2, 2, 0)));
         }
     }
 

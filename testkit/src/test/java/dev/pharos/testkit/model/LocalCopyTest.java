@@ -41,8 +41,9 @@ final class LocalCopyTest {
                     .until(
                             () -> {
                                 node.hurry(10);
-                                return saved.call().contains("lost.txt");
-                            });
+                                return saved.call();
+                            },
+                            seen -> seen.contains("lost.txt"));
 
             database.loadDump();
 

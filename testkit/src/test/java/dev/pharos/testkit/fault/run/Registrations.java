@@ -1,5 +1,6 @@
 package dev.pharos.testkit.fault.run;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.NodeProcess;
@@ -48,13 +49,14 @@ final class Registrations implements AutoCloseable {
         for (NodeProcess node : cluster.nodes()) {
             await("registered")
                     .pollDelay(Duration.ZERO)
-                    .until(
+                    .untilAsserted(
                             () ->
-                                    cluster.http()
-                                                    .instances(node, service, ANSWER)
-                                                    .orElse(List.of())
-                                                    .size()
-                                            == IPS.size());
+                                    assertThat(
+                                                    cluster.http()
+                                                            .instances(node, service, ANSWER)
+                                                            .orElse(List.of())
+                                                            .size())
+                                            .isEqualTo(IPS.size()));
         }
     }
 
@@ -83,7 +85,11 @@ final class Registrations implements AutoCloseable {
     }
 
     private void sendUntilAnswered(int first, String method, String target) {
-        await(target).pollDelay(Duration.ZERO).until(() -> sendToAny(first, method, target));
+        // No node answers during some faults, and the longest fault lasts 70 seconds.
+        await(target)
+                .atMost(Duration.ofSeconds(70).plusMinutes(1))
+                .pollDelay(Duration.ZERO)
+                .until(() -> sendToAny(first, method, target));
     }
 
     private boolean sendToAny(int first, String method, String target) {

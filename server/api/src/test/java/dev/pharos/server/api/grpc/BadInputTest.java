@@ -238,7 +238,10 @@ final class BadInputTest {
         for (int n = 0; n < 20; n++) {
             unread.add(probe.askWithoutReading(request));
         }
-        await().until(() -> unread.stream().anyMatch(CompletableFuture::isCompletedExceptionally));
+        await().untilAsserted(
+                        () ->
+                                assertThat(unread)
+                                        .anyMatch(CompletableFuture::isCompletedExceptionally));
         await().until(() -> handler.asked.size(), seen -> seen < 20);
         checkServed(engine.probe().setUp("{}"));
     }
@@ -261,7 +264,10 @@ final class BadInputTest {
                 unread.add(probe.askWithoutReading(request));
             }
         }
-        await().until(() -> unread.stream().anyMatch(CompletableFuture::isCompletedExceptionally));
+        await().untilAsserted(
+                        () ->
+                                assertThat(unread)
+                                        .anyMatch(CompletableFuture::isCompletedExceptionally));
         checkServed(engine.probe().setUp("{}"));
     }
 

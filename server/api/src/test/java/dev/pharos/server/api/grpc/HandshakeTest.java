@@ -139,7 +139,7 @@ final class HandshakeTest {
     void unregistersWhenTheTransportEnds() {
         RpcProbe probe = engine.probe().setUp(PLAIN);
         probe.close();
-        await().until(() -> handler.disconnected.contains(handler.only()));
+        await().untilAsserted(() -> assertThat(handler.disconnected).contains(handler.only()));
         assertThat(handler.only().offer(new RecordedPush("k", "{}"))).isFalse();
     }
 

@@ -142,7 +142,7 @@ final class HttpLimitsTest {
     void keepsConnectionsOfParkedCalls() throws IOException {
         try (RunningServer server = serverWith(new Timeouts(TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT))) {
             RawHttpClient parked = server.connect().ask("GET", "/t/park?id=a");
-            await().until(() -> server.parked.containsKey("a"));
+            await().untilAsserted(() -> assertThat(server.parked).containsKey("a"));
             RawHttpClient idle = server.connect();
             assertThat(server.clock.passDuring(idle::isEnded)).isTrue();
             server.answerParked("a", "at last");
@@ -191,7 +191,7 @@ final class HttpLimitsTest {
     void refusesParkedCallsAboveTheLimit() throws IOException {
         try (RunningServer server = new RunningServer(RunningServer.limits(new Counts(9, 1, 9)))) {
             RawHttpClient first = server.connect().ask("GET", "/t/park?id=a");
-            await().until(() -> server.parked.containsKey("a"));
+            await().untilAsserted(() -> assertThat(server.parked).containsKey("a"));
             RawHttpClient second = server.connect();
             assertThat(second.ask("GET", "/t/park?id=b").response().status()).isEqualTo(503);
             assertThat(second.ask("GET", "/t/echo?a=1").response().status()).isEqualTo(200);
@@ -199,11 +199,11 @@ final class HttpLimitsTest {
             first.close();
             await().until(() -> server.gone.get(), seen -> seen == 1);
             second.ask("GET", "/t/park?id=c");
-            await().until(() -> server.parked.containsKey("c"));
+            await().untilAsserted(() -> assertThat(server.parked).containsKey("c"));
             server.answerParked("c", "");
             assertThat(second.response().status()).isEqualTo(200);
             second.ask("GET", "/t/park?id=d");
-            await().until(() -> server.parked.containsKey("d"));
+            await().untilAsserted(() -> assertThat(server.parked).containsKey("d"));
         }
     }
 

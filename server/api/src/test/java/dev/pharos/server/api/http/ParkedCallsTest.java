@@ -61,7 +61,7 @@ final class ParkedCallsTest {
         try (RunningServer server = RunningServer.standard()) {
             RawHttpClient little =
                     server.connect().ask("GET", "/t/park?id=a").ask("GET", "/t/echo?a=1");
-            await().until(() -> server.parked.containsKey("a"));
+            await().untilAsserted(() -> assertThat(server.parked).containsKey("a"));
             little.close();
             await().until(() -> server.gone.get(), seen -> seen == 1);
 
@@ -70,7 +70,7 @@ final class ParkedCallsTest {
                 ahead.append("GET /t/echo?n=").append(i).append(" HTTP/1.1\r\nHost: x\r\n\r\n");
             }
             RawHttpClient much = server.connect().ask("GET", "/t/park?id=b");
-            await().until(() -> server.parked.containsKey("b"));
+            await().untilAsserted(() -> assertThat(server.parked).containsKey("b"));
             CompletableFuture<Void> said =
                     CompletableFuture.runAsync(
                             () -> sendUnchecked(much, ahead.toString()),
@@ -90,8 +90,8 @@ final class ParkedCallsTest {
             RawHttpClient client = server.connect();
             String form = "application/x-www-form-urlencoded";
             client.ask("POST", "/t/park?id=a", form, "x=" + "y".repeat(100_000));
-            await().until(() -> server.calls.containsKey("a"));
-            await().until(() -> server.call("a").body().length == 0);
+            await().untilAsserted(() -> assertThat(server.calls).containsKey("a"));
+            await().untilAsserted(() -> assertThat(server.call("a").body().length).isEqualTo(0));
             assertThat(server.call("a").parameter("x")).isEmpty();
             assertThat(server.call("a").path()).isEqualTo("/t/park");
         }

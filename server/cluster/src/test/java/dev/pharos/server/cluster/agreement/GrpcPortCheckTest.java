@@ -40,7 +40,11 @@ final class GrpcPortCheckTest {
                                         .cause());
             }
             try (ServerSocket _ = new ServerSocket(port, 9, InetAddress.getLoopbackAddress())) {
-                await().until(() -> atFirst.now().isEmpty() && atSecond.now().isEmpty());
+                await().untilAsserted(
+                                () -> {
+                                    assertThat(atFirst.now()).isEmpty();
+                                    assertThat(atSecond.now()).isEmpty();
+                                });
             }
         }
     }

@@ -268,9 +268,9 @@ final class ClusterCheckTest {
         String list = cluster.list(0, 1, 2);
         List<TestNode> nodes =
                 List.of(start(0, "a", list), start(1, "b", list), start(2, "c", list));
-        await().until(
+        await().untilAsserted(
                         () ->
-                                nodes.stream()
+                                assertThat(nodes)
                                         .allMatch(
                                                 node ->
                                                         node.stateFile().content().known().size()

@@ -103,7 +103,8 @@ final class TroubleHandlerTest {
         for (String id : List.of("a", "b", "c")) {
             nodes.add(new SickNode(cluster.start(nodes.size(), id, cluster.list(0, 1, 2))));
         }
-        await().until(() -> nodes.stream().allMatch(one -> one.node.voters().size() == 3));
+        await().untilAsserted(
+                        () -> assertThat(nodes).allMatch(one -> one.node.voters().size() == 3));
     }
 
     @AfterEach
@@ -116,13 +117,13 @@ final class TroubleHandlerTest {
     @Test
     void staysReadyInASharedOutageUntilAnotherNodeCanServe() {
         nodes.forEach(one -> one.refusal = DATABASE_DOWN);
-        await().during(STEADY).until(() -> nodes.stream().allMatch(SickNode::isReady));
+        await().during(STEADY).untilAsserted(() -> assertThat(nodes).allMatch(SickNode::isReady));
 
         nodes.get(1).refusal = Optional.empty();
         await().until(() -> !nodes.getFirst().isReady() && !nodes.getLast().isReady());
 
         nodes.forEach(one -> one.refusal = Optional.empty());
-        await().until(() -> nodes.stream().allMatch(SickNode::isReady));
+        await().untilAsserted(() -> assertThat(nodes).allMatch(SickNode::isReady));
     }
 
     @Test
@@ -204,7 +205,11 @@ final class TroubleHandlerTest {
                             });
             odd.refusal = wrong.mismatch().map(Fault.class::cast);
             await().during(STEADY)
-                    .until(() -> !odd.isReady() && odd.handler.outageReason().isEmpty());
+                    .untilAsserted(
+                            () -> {
+                                assertThat(odd.isReady()).isFalse();
+                                assertThat(odd.handler.outageReason()).isEmpty();
+                            });
 
             odd.disk = DISK_FULL;
             assertThat(odd.handler.outageReason()).isPresent();

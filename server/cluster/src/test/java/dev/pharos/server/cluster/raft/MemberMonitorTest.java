@@ -74,7 +74,11 @@ final class MemberMonitorTest {
         ThreeMembersInProcess.RunningMember follower = group.member(group.follower());
         MemberHealth health = follower.log().health();
         follower.log().member().orElseThrow().checkLeaderEvery(Duration.ofMinutes(1));
-        await().until(() -> follower.leader().isPresent() && health.freshness().isCurrent());
+        await().untilAsserted(
+                        () -> {
+                            assertThat(follower.leader()).isPresent();
+                            assertThat(health.freshness().isCurrent()).isTrue();
+                        });
         group.hub().isolate(follower.id());
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> health.outdatedReason(), seen -> seen.isPresent());

@@ -324,7 +324,8 @@ final class RaftLogTest {
         try (RaftLog log = start(new RecordingState(), LONG, due)) {
             answer(log.append(remove("a")));
             Path snapshots = folder.resolve("raft/snapshots");
-            await().until(() -> snapshots.toFile().list().length > 0);
+            await().untilAsserted(
+                            () -> assertThat(snapshots.toFile().list().length).isGreaterThan(0));
         }
     }
 

@@ -111,7 +111,7 @@ final class NodeReportsTest {
             }
             reports.broadcast(report(Optional.of(new StateMemoryLimits(1, 2, 3))));
 
-            await().until(() -> hasMemory.contains(true));
+            await().untilAsserted(() -> assertThat(hasMemory).contains(true));
             assertThat(hasMemory).containsExactly(false, false, true);
         }
     }

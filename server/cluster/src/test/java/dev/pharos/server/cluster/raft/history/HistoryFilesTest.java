@@ -242,7 +242,7 @@ final class HistoryFilesTest {
                 CompletableFuture.runAsync(
                         () -> historyFixture.apply(HistoryFixture.publish("d", "waits")),
                         Thread.ofPlatform()::start);
-        await().until(() -> heard.contains("gone"));
+        await().untilAsserted(() -> assertThat(heard).contains("gone"));
         assertThat(text(files, 1)).as("reads go on meanwhile").isEqualTo(TEXT + 0);
         assertThat(writer).isNotDone();
         disk.full = false;
