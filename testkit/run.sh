@@ -84,8 +84,7 @@ case $tier in
         [ "$tier" = all ] || TAGS="$TAGS & all"
         # Some waits of the long tests span a fault that lasts more than a minute.
         set -- -Dtests.wait=300 "$@"
-        pool=junit.jupiter.execution.parallel.config.fixed
-        set -- -Dtests.long=true -XX:TieredStopAtLevel=4 "-D$pool.parallelism=4" "-D$pool.max-pool-size=4" "$@"
+        set -- -Dtests.long=true -XX:TieredStopAtLevel=4 "$@"
         ;;
 esac
 
@@ -125,4 +124,9 @@ for table in $tables; do [ ! -f "$table" ] || cat "$table"; done
 awk '{ passed += $1; failed += $3; skipped += $5 }
     END { printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped; exit !(passed + failed + skipped) }' \
     "$RESULTS"/*.counts || die "no test was selected; check the names, and add --all for a long test"
+# Fails if a named class did not run, even though other classes did.
+say "$tests" | tr , '\n' | sed 's/#.*//; /[*]/d; /^$/d' | while read -r class; do
+    grep -q " $class\$" "$RESULTS"/*.times ||
+        die "{name} did not run; check the name, and add --all or --clients" -- name "$class"
+done || result=1
 exit $result

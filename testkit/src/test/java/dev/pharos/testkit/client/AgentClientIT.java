@@ -3,13 +3,14 @@ package dev.pharos.testkit.client;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the agents of nacos-client 3.1 and 3.2, which ask for changes every ten seconds. */
-@EnabledIfSystemProperty(named = "tests.clients", matches = "true")
-@ResourceLock("clients, second lane")
+@EnabledIfSystemProperty(
+        named = "tests.clients",
+        matches = "true",
+        disabledReason = "only with --clients")
 final class AgentClientIT {
     private static final String NAME = "planner 2";
     private static final String[] FIRST = {"name", NAME, "version", "1.0", "port", "7001"};

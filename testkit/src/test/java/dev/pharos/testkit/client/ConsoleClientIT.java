@@ -7,13 +7,9 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import java.util.List;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests what the web console shows of a connected client. */
-@ResourceLock("clients, first lane")
-@Order(1)
 final class ConsoleClientIT {
     private static final String CONFIG = "shown.properties";
 

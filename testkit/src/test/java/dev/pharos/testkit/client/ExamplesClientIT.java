@@ -22,7 +22,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -37,9 +36,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ParameterizedClass
 @MethodSource("examples")
-@ResourceLock("clients, third lane")
+@ResourceLock("jars of the examples")
 // JUnit runs all parameterized classes on one thread; the contracts must not wait for this lock.
-@Order(Integer.MAX_VALUE)
 final class ExamplesClientIT {
     private static final Path FOLDER = Path.of("target", "clients", "examples").toAbsolutePath();
     private static final String LOGINS = "nacos.core.auth.enabled=true";

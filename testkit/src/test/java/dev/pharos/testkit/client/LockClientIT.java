@@ -5,13 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the locks of nacos-client 3.1 and 3.2, which have no owner and no renewals. */
-@EnabledIfSystemProperty(named = "tests.clients", matches = "true")
-@ResourceLock("clients, second lane")
+@EnabledIfSystemProperty(
+        named = "tests.clients",
+        matches = "true",
+        disabledReason = "only with --clients")
 final class LockClientIT {
     private static final String LONG = "600000";
 

@@ -8,18 +8,14 @@ import dev.pharos.testkit.cluster.Curl;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Clients at a node that needs a login: one user may do all they do, the other nothing. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ResourceLock("clients, first lane")
-@Order(1)
 final class LoginClientIT {
     private static final String PASSWORD = "pässword&1";
 

@@ -14,13 +14,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** nacos-maintainer-client: the calls of operators' tools, with an administrator's login. */
 @UnderTest(ClientRelease.MAINTAINER)
 @Thorough
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ResourceLock("clients, second lane")
 final class MaintainerClientIT {
     private static final String OK = "'ok'";
     private static final String TRUE = "true";

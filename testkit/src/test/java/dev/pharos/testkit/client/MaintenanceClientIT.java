@@ -23,16 +23,12 @@ import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that nodes can be drained and restarted without a failed call or a missing instance. */
-@ResourceLock("clients, third lane")
-@Order(1)
 @Tag("all")
 final class MaintenanceClientIT {
     private static final Path FOLDER = Path.of("target", "clients", "maintenance");

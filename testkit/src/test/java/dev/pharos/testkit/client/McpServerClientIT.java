@@ -2,13 +2,9 @@ package dev.pharos.testkit.client;
 
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests the AI service of nacos-client 3.1, which asks for changes every ten seconds. */
-@ResourceLock("clients, second lane")
-@Order(1)
 final class McpServerClientIT {
     private static final String[] OFFERED = {"name", "weather", "ip", "127.0.0.1", "port", "7001"};
 

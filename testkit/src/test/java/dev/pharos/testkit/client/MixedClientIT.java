@@ -4,15 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests clients of all generations at one node: each must see the changes of the others. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ResourceLock("clients, second lane")
-@Order(1)
 final class MixedClientIT {
     private final List<ClientProcess> clients = new ArrayList<>();
     private final List<ClientProcess> ignoringEmptyLists = new ArrayList<>();

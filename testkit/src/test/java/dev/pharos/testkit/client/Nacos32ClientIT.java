@@ -7,15 +7,11 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** nacos-client 3.2: gRPC. {@link SkillsClientIT} tests its skills and prompts. */
 @UnderTest(ClientRelease.NACOS_3_2)
 @Thorough
-@ResourceLock("clients, second lane")
-@Order(1)
 final class Nacos32ClientIT implements GrpcClient {
     private static final Pattern CONNECTION = Pattern.compile("\"connectionId\":\"[^\"]+\"");
 

@@ -1,12 +1,10 @@
 package dev.pharos.testkit.client;
 
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** nacos 2.6.3 of npm: HTTP and UDP. */
 @UnderTest(ClientRelease.NPM)
-@Order(2)
 final class NpmClientIT implements EveryClient {
     @Test
     @DisplayName("beside another node")

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
         matches = "true",
         disabledReason = "only with --clients")
 // ExamplesClientIT builds the same jars, and holds the same lock.
-@ResourceLock("clients, third lane")
+@ResourceLock("jars of the examples")
 @ResourceLock("cut cables")
 final class OutageClientIT {
     private static final Path FOLDER = Path.of("target", "clients", "outage").toAbsolutePath();

@@ -5,13 +5,9 @@ import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests the fuzzy watch of nacos-client 3.1 at a cluster in which other nodes are changed. */
-@ResourceLock("clients, second lane")
-@Order(1)
 final class PatternWatchClientIT {
     private static final Path FOLDER = Path.of("target", "clients", "patterns");
 

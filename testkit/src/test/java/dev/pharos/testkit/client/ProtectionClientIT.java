@@ -7,13 +7,11 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Clients that publish to a protected namespace, at a node at which they need no login. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ResourceLock("clients, first lane")
 final class ProtectionClientIT {
 
     private static final String PROTECTION = "/v3/admin/ops/namespace/protection";

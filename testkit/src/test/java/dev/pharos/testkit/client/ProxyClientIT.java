@@ -15,13 +15,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests clients that know a cluster by one name, behind which nodes come and go. */
-@ResourceLock("clients, third lane")
-@Order(1)
 final class ProxyClientIT {
     private static final Path FOLDER = Path.of("target", "clients", "proxy");
     private static final String SERVICE = "behind";

@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -24,9 +23,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * Tests a client at a node that cannot answer its reads: whether it is redirected depends on the
  * other nodes.
  */
-@ResourceLock("clients, third lane")
 @ResourceLock("cut cables")
-@Order(1)
 @Tag("all")
 final class RedirectClientIT {
     private static final Path FOLDER = Path.of("target", "clients", "redirect");

@@ -11,17 +11,13 @@ import java.util.TreeSet;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Kills and restarts a node repeatedly, and stops it in the end, while clients register and
  * subscribe. No client may receive a shorter list.
  */
-@ResourceLock("clients, second lane")
-@Order(1)
 @Tag("all")
 final class RestartClientIT {
     private static final int KILLS = Repetitions.of(3, 10);

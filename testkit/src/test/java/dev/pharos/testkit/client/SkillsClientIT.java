@@ -16,14 +16,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The official tools for skills and prompts, with a node that requires logins. */
-@EnabledIfSystemProperty(named = "tests.clients", matches = "true")
+@EnabledIfSystemProperty(
+        named = "tests.clients",
+        matches = "true",
+        disabledReason = "only with --clients")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ResourceLock("clients, second lane")
 final class SkillsClientIT {
     private static final String MAIN = "---\nname: %s\ndescription: Fills forms\n---\n# PDF\n";
     private static final byte[] BINARY = {0, -1, 2};

@@ -17,15 +17,11 @@ import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests clients of all generations with a cluster of three nodes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ResourceLock("clients, first lane")
-@Order(1)
 final class ThreeNodesClientIT {
     /**
      * Log text of a 2.x client that has connected twice after the death of its node. It has closed

@@ -8,15 +8,11 @@ import dev.pharos.testkit.cluster.TestCertificate;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Clients at a node that only accepts TLS. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ResourceLock("clients, first lane")
-@Order(1)
 final class TlsClientIT {
     private static final Path FOLDER = Path.of("target", "clients", "tls").toAbsolutePath();
     private static final String SERVER = "nacos.remote.server.rpc.tls.";

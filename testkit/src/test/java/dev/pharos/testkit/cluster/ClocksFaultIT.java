@@ -15,7 +15,6 @@ import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.TestInstance;
  * clocks.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(2)
 @Tag("all")
 final class ClocksFaultIT {
     private static final Duration APART = Duration.ofMinutes(10);

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * the same instances: those registered on either side, and none of those that were deregistered.
  */
 @ResourceLock("cut cables")
-@Order(2)
 @Tag("all")
 final class CutClientsFaultIT {
     /**

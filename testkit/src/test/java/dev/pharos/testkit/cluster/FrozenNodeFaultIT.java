@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.Test;
  * Tests that a suspended node does not take the time in which it could not receive heartbeats for
  * the silence of its clients, nor old heartbeats for new ones.
  */
-@Order(3)
 @Tag("all")
 final class FrozenNodeFaultIT {
     /** Longer than an instance may go without heartbeats. */

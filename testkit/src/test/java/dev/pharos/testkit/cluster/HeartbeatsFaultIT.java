@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Test;
  * node meanwhile, to which another client is connected. On the other nodes no instance disappears
  * or becomes unhealthy.
  */
-@Order(2)
 @Tag("all")
 final class HeartbeatsFaultIT {
     private static final int PLAIN = 30;

@@ -12,7 +12,6 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * listen. Checks that the history is linearizable, and that no listener sees an older value after a
  * newer one. {@code -Dseed=} repeats the choice of nodes and faults.
  */
-@Order(3)
 final class ThreeNodesFaultIT {
     private static final int KEYS = 4;
     private static final int CALLERS = 6;

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the data folders, backups and databases of earlier releases open whole. The files were
  * written by those releases, with the responses that they gave.
  */
-@Order(3)
 final class StoredDataTest {
     private static final Path STORED = Path.of("src", "test", "resources", "compatibility");
     private static final Path FORMAT_1 = STORED.resolve("format-1").toAbsolutePath();

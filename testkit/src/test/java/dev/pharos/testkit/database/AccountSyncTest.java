@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Accounts in the tables of a Nacos, with nodes on its database. */
-@Order(3)
 @ParameterizedClass
 @MethodSource(DatabaseKind.OF_THIS_RUN)
 @SuppressWarnings("NullAway.Init") // JUnit sets the fields for each database.

@@ -16,13 +16,11 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members whose store or settings differ from those of their cluster. */
-@Order(3)
 final class MemberAgreementFaultIT {
     private static final String CONFIGS = "/v1/cs/configs";
     private static final String READINESS = "/v1/console/health/readiness";

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.TestMethodOrder;
  * The life of three pods of the Helm chart, as plain processes with the rendered variables,
  * arguments, files, probes and hook. Prometheus scrapes the same nodes, which saves three starts.
  */
-@Order(3)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("all")

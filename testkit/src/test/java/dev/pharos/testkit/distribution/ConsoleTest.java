@@ -32,12 +32,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
@@ -45,10 +42,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * The web console: its unit tests run, and a Chromium uses it at nodes of the distribution. The
  * steps in the browser are in {@code console/tests}.
  */
-@Execution(ExecutionMode.CONCURRENT)
+
 // Chromium fails its open requests when a network interface of the machine comes or goes.
 @ResourceLock(value = "cut cables", mode = ResourceAccessMode.READ)
-@Order(1)
 final class ConsoleTest {
     private static final Path CONSOLE = Repository.top().resolve("console");
     private static final int TIMEOUT_MINUTES = 18;

@@ -19,13 +19,11 @@ import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the demo, and the commands that it tells its user to try. */
-@Order(3)
 final class DemoTest {
     private static final Pattern LOGIN = Pattern.compile("login +user nacos, password (\\S+)");
     private static final Pattern DATABASE_CLIENT = Pattern.compile("(?m)^  database +(.+)");

@@ -20,7 +20,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * name.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(3)
 final class DistributionTest {
     private static final Map<String, String> NO_VARIABLES = Map.of();
 

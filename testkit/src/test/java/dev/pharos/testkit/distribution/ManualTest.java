@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs the commands of the manual, each page from top to bottom in a distribution of its own.
  * {@link ManualPage} describes how a page marks them.
  */
-@Order(3)
 final class ManualTest {
     static final List<String> SHORT =
             List.of(

@@ -18,12 +18,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The image with the variables and probes of Nacos' Helm chart and Compose files. */
-@Order(3)
 final class NacosManifestsTest {
     private static final List<String> PROBES =
             List.of("/v3/console/health/readiness", "/v3/console/health/liveness");

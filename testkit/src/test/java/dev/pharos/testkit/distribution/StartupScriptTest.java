@@ -14,14 +14,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how {@code startup.sh} combines flags, variables and files before it starts a node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(3)
 final class StartupScriptTest {
     private static final Map<String, String> NO_VARIABLES = Map.of();
 

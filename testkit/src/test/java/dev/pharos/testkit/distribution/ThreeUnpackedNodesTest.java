@@ -24,7 +24,6 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.TestInstance;
  * measure how soon things happen; {@code bench/cluster} does.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(3)
 final class ThreeUnpackedNodesTest {
 
     /** Clients wait as long for an answer. */

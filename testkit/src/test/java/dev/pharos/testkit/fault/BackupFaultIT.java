@@ -19,7 +19,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that a backup contains all acknowledged data, of one moment, and that damage to it is
  * detected.
  */
-@Order(3)
 final class BackupFaultIT {
     private static final Path NODE = Path.of("target", "backup", "node").toAbsolutePath();
     private static final int BEFORE = 300;

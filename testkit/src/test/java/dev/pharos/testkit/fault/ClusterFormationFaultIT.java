@@ -16,14 +16,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests how nodes, as processes, form a cluster again after they were stopped or lost their data.
  */
-@Order(3)
 @Tag("all")
 final class ClusterFormationFaultIT {
     private static final String SWITCHES = "/v1/ns/operator/switches";

@@ -19,14 +19,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that every write that was answered {@code true} survives {@code kill -9}, with many
  * writers, several times.
  */
-@Order(3)
 final class KillFaultIT {
     private static final int WRITERS = 64;
     private static final int KEYS_EACH = 10;

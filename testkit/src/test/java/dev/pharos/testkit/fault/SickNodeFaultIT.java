@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.TestInstance;
  * stop the others.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(3)
 @Tag("all")
 final class SickNodeFaultIT {
     private static final Path FOLDER = Path.of("target", "sick");

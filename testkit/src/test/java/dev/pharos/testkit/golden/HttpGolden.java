@@ -28,7 +28,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +41,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code -Dgolden=10,2} runs only the scenarios whose names begin so.
  */
 @TestInstance(Lifecycle.PER_CLASS)
-@Order(1)
 final class HttpGolden {
     private static final Path FOLDER = Path.of("target", "golden");
 

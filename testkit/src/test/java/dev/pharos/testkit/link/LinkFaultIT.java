@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  * A link of three nodes survives the loss of the node that runs it. See {@link LinkedPair} for
  * {@code -Dlink.other}.
  */
-@Order(3)
 final class LinkFaultIT {
     private static final Path HOME = Path.of("target", "link");
     private static final String[] FLAGS =

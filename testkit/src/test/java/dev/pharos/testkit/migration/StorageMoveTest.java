@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Configurations that move between data folders and a database. */
-@Order(3)
 @ParameterizedClass
 @MethodSource(DatabaseKind.OF_THIS_RUN)
 @SuppressWarnings("NullAway.Init") // JUnit sets the fields for each database.

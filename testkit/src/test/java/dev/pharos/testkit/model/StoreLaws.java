@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * faults meet. The seed chooses the store and the steps; {@code -Dseed=} repeats a failure, and
  * with {@code -Dseeds=} goes on from there.
  */
-@Order(3)
 final class StoreLaws {
 
     /**

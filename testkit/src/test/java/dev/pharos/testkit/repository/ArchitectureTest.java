@@ -13,14 +13,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * The rules that the modules cannot express: the layers inside a module, and the packages that may
  * use a library. A module also sees the libraries of the modules below it.
  */
-@Order(1)
 final class ArchitectureTest {
     // Every package name stands here once; ".." includes the packages below it.
     private static final String CORE = "dev.pharos.core..";

@@ -2,7 +2,6 @@ package dev.pharos.testkit.simulation;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -11,7 +10,6 @@ import org.junit.jupiter.api.Timeout;
  * Simulates the replication of ephemeral instances between several nodes, on one thread and in
  * virtual time, with faults from one seed; {@code -Dseed=} repeats a failure.
  */
-@Order(1)
 final class EphemeralSim {
     private static final int SEEDS = 15;
     private static final int LOSING_SEEDS = 6;

@@ -38,12 +38,10 @@ import javax.net.ssl.SSLSocket;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Serves TLS and plain clients at the ports of one node. */
-@Order(3)
 final class TlsNodeTest {
     private static final String PATH = "/nacos/v1/ns/instance/list?serviceName=none";
     private static final String IP = "20.18.7.1";

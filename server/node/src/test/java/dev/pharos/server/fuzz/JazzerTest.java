@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The processes run one at a time, so that they leave CPU time for the other tests.
  */
 @Tag("all")
-@Order(1)
 final class JazzerTest {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int CASES = Integer.getInteger("cases", 30_000);

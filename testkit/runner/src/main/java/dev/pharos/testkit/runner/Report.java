@@ -54,7 +54,7 @@ final class Report implements TestExecutionListener {
         skipped++;
         log.println("skipped " + name(test) + ": " + reason);
         // These tests belong to another tier, so nothing is missing on this machine.
-        if (!reason.contains("--clients") && !reason.contains("tests.clients")) {
+        if (!reason.contains("--clients")) {
             skippedByReason
                     .computeIfAbsent(reason.strip().split("\n", 2)[0], _ -> new TreeSet<>())
                     .add(className(test));
@@ -135,7 +135,7 @@ final class Report implements TestExecutionListener {
     }
 
     /** The id of a test starts with two segments: the engine and the top-level class. */
-    private static boolean isClass(TestIdentifier test) {
+    static boolean isClass(TestIdentifier test) {
         return segments(test).size() == 2;
     }
 

@@ -2,11 +2,14 @@ package dev.pharos.testkit.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -25,7 +28,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * <p>The arguments are the name of the suite, the folder for results, a JUnit tag expression, and
  * the flags that repeat this kind of run. {@code -Dtest} selects tests by name. {@code
  * -Dtests.part} selects a file of the folder {@code parts}, and a leading {@code !} selects all
- * other classes.
+ * other classes. The classes in the file {@code -Dtests.slow} start first.
  */
 public final class SuiteMain {
     private static final Path CLASSES = Path.of("target", "test-classes");
@@ -56,7 +59,13 @@ public final class SuiteMain {
         var terminal = new PrintStream(System.out, true, UTF_8);
         System.setOut(System.err);
         var report = new Report(suite, arguments[3], terminal, System.err);
-        LauncherFactory.create().execute(request, report);
+        int whenBusy =
+                request.getConfigurationParameters()
+                        .get("pharos.classes-on-busy-machine", Integer::valueOf)
+                        .orElse(Integer.MAX_VALUE);
+        var machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        LauncherFactory.create()
+                .execute(request, new LoadLimit(whenBusy, machine::getCpuLoad), report);
         Files.writeString(results.resolve(suite + ".counts"), report.counts() + "\n");
         Files.write(results.resolve(suite + ".times"), report.classTimes());
         System.exit(report.hasFailures() ? 1 : 0);
@@ -73,9 +82,19 @@ public final class SuiteMain {
                                             .replace(".class", "")
                                             .replace(File.separatorChar, '.'))
                     .filter(name -> Selection.namesClass(wanted, Selection.simpleName(name)))
-                    .sorted()
+                    .sorted(slowestFirst())
                     .toList();
         }
+    }
+
+    /** Starts the slow classes first, so that no core is idle at the end. */
+    private static Comparator<String> slowestFirst() throws IOException {
+        List<String> fastestFirst =
+                Files.readAllLines(Path.of(System.getProperty("tests.slow"))).reversed();
+        return Comparator.<String>comparingInt(
+                        name -> fastestFirst.indexOf(Selection.simpleName(name)))
+                .reversed()
+                .thenComparing(Comparator.naturalOrder());
     }
 
     private static Predicate<Path> part(String name) throws IOException {

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The steps are recorded with {@code strace}; without it, the test is skipped.
  */
-@Order(3)
 @Tag("all")
 final class EveryStepFaultIT {
     @TempDir private Path temp;

@@ -34,7 +34,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -45,7 +44,6 @@ import org.junit.jupiter.api.TestInstance;
  *
  * <p>{@code -Dseed=} repeats a run, and {@code -Dtraffic=} selects traffic by a part of its name.
  */
-@Order(3)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class PortLaws {
     /** The size of the configuration "large". */

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * the choice of faults and nodes, {@code -Dfault=} selects kinds, and {@code -Ddatabase=} selects
  * one database.
  */
-@Order(1)
 @Tag("all")
 @ResourceLock("cut cables")
 final class LongRunFaultIT {

@@ -10,10 +10,8 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.net.Socket;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-@Order(1)
 final class LivenessTest {
     private static final String SETUP = "{}";
     private static final String BIG = "{\"pad\":\"" + "x".repeat(200_000) + "\"}";

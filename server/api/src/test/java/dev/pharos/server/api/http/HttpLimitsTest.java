@@ -14,11 +14,9 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the server enforces its limits, and serves other clients meanwhile. */
-@Order(2)
 final class HttpLimitsTest {
 
     private static final String FORM = "application/x-www-form-urlencoded";

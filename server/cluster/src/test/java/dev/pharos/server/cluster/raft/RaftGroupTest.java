@@ -20,12 +20,13 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Three members: elections, followers, and writes during a change of leader. */
-@Order(2)
+@Execution(ExecutionMode.CONCURRENT)
 final class RaftGroupTest {
     @TempDir Path folder;
 

@@ -28,13 +28,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.slf4j.LoggerFactory;
 
 /** Changes of the group's members, and catching up of members that are new or far behind. */
-@Order(2)
+@Execution(ExecutionMode.CONCURRENT)
 final class RaftMembersTest {
     private static final RaftSettings.SnapshotPolicy EACH_TEN =
             new RaftSettings.SnapshotPolicy(Long.MAX_VALUE, 10, Duration.ofDays(1));

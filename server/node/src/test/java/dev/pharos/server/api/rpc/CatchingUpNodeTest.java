@@ -27,14 +27,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that a node that has not caught up refuses reads of durable data, instead of answering that
  * something does not exist.
  */
-@Order(2)
 final class CatchingUpNodeTest {
     private static final Fault LACK =
             new Fault.NoLeader(Phrase.of("one of two is missing"), Phrase.of("start it"));

@@ -13,14 +13,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Elections after a pause, and after a member's connection to the leader breaks. */
-@Order(1)
 @Execution(ExecutionMode.CONCURRENT)
 final class ElectionTimeoutTest {
     private static final Duration USUAL = Duration.ofMillis(1_400);
