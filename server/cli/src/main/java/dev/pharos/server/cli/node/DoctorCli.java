@@ -53,7 +53,13 @@ import picocli.CommandLine.Spec;
         })
 public final class DoctorCli implements Callable<Integer>, LanguageChoice {
     private static final int PORT_MAX = 65_535;
-    private static final Duration FINDINGS_DELAY = Duration.ofSeconds(6);
+
+    /**
+     * The longest time that a node needs to name a cause. A peer counts as unreachable after five
+     * seconds of silence, and the finding must then last for four more checks, a second apart.
+     */
+    private static final Duration FINDINGS_DELAY = Duration.ofSeconds(10);
+
     private static final Duration POLL = Duration.ofMillis(250);
     private static final Phrase NONE = new Phrase("no findings");
     private static final Phrase DOWN =
