@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Minimal gRPC client for tests, with one connection. Requests and responses are JSON text, and
@@ -71,9 +72,11 @@ public final class GrpcTestClient implements AutoCloseable {
         try {
             client.setUp("{\"labels\":{\"module\":\"lock\"}}");
             return client;
-        } catch (RuntimeException failure) {
+        } catch (CompletionException | ConditionTimeoutException failure) {
             client.close();
-            throw failure;
+            throw failure instanceof CompletionException
+                    ? failure
+                    : new CompletionException(failure);
         }
     }
 

@@ -51,6 +51,9 @@ final class Loops implements AutoCloseable {
     @Override
     public void close() {
         over.countDown();
-        running.forEach(CompletableFuture::join);
+        // Each failure is thrown only once, because a loop can be closed twice.
+        while (!running.isEmpty()) {
+            running.removeFirst().join();
+        }
     }
 }
