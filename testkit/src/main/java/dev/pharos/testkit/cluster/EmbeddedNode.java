@@ -2,6 +2,7 @@ package dev.pharos.testkit.cluster;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.AccessListener;
+import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.bootstrap.node.NodeAssembly;
 import dev.pharos.server.bootstrap.node.NodeComponents;
 import dev.pharos.server.bootstrap.node.OperatorAccess;
@@ -107,7 +108,8 @@ public final class EmbeddedNode implements TestNode {
                         Optional.empty(),
                         AccessListener.NONE,
                         findings,
-                        Optional.of(OperatorAccess.generate(folder, loaded.settings())));
+                        Optional.of(OperatorAccess.generate(folder, loaded.settings())),
+                        new PasswordHasher(/* cost= */ 4));
         NodeAssembly node = NodeAssembly.start(runtime, loaded.settings(), components);
         closing.push(node);
         folder.writeAddresses(address(), "http://" + address() + node.endpoints().context());

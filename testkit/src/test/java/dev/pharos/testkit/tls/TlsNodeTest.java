@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pharos.server.api.http.AccessListener;
+import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.bootstrap.node.NodeAssembly;
 import dev.pharos.server.bootstrap.node.NodeComponents;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
@@ -257,7 +258,8 @@ final class TlsNodeTest {
                         Optional.empty(),
                         AccessListener.NONE,
                         new FindingRegistry(),
-                        Optional.empty()));
+                        Optional.empty()),
+                new PasswordHasher(/* cost= */ 4));
     }
 
     private static HttpClient client(TestCertificate trusted) {

@@ -4,6 +4,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.console.ConsoleFiles;
 import dev.pharos.server.api.http.AccessListener;
+import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.cluster.MembershipPlan;
 import dev.pharos.server.bootstrap.node.NodeAssembly;
@@ -118,7 +119,8 @@ final class NodeRunner implements AutoCloseable {
                             cluster,
                             accesses(settings, logFolder),
                             findings,
-                            operator);
+                            operator,
+                            new PasswordHasher());
             NodeAssembly assembly = NodeAssembly.start(runtime, settings, components);
             closing.push(assembly::close);
             this.firstAdmin =

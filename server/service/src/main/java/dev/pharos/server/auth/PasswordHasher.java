@@ -41,6 +41,19 @@ public final class PasswordHasher {
             LongPasswordStrategies.truncate(Version.VERSION_2A);
 
     private final Semaphore room = new Semaphore(CONCURRENT_MAX, true);
+    private final int cost;
+
+    public PasswordHasher() {
+        this(COST);
+    }
+
+    /**
+     * Creates new hashes with this bcrypt cost. Tests use the minimum of 4, which is 64 times
+     * faster.
+     */
+    public PasswordHasher(int cost) {
+        this.cost = cost;
+    }
 
     /** Hashes a password. Throws a {@code Busy} fault if too many calls are waiting. */
     public String hash(String password) {
@@ -48,7 +61,7 @@ public final class PasswordHasher {
         try {
             byte[] hash =
                     BCrypt.with(Version.VERSION_2A, new SecureRandom(), TRUNCATED)
-                            .hash(COST, password.getBytes(UTF_8));
+                            .hash(cost, password.getBytes(UTF_8));
             return new String(hash, UTF_8);
         } finally {
             room.release();

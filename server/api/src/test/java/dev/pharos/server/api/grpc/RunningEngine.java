@@ -85,8 +85,16 @@ final class RunningEngine implements AutoCloseable {
     static GrpcLimits limits(Duration silence, Duration blocked) {
         GrpcLimits standard = GrpcLimits.STANDARD;
         Duration quiet = standard.timeouts().quietAfterSetup();
+        GrpcLimits.InboundLimits inbound = standard.inbound();
         return new GrpcLimits(
-                standard.inbound(),
+                new GrpcLimits.InboundLimits(
+                        inbound.messageMaxBytes(),
+                        inbound.callsMax(),
+                        inbound.resetsMax(),
+                        inbound.setupMaxBytes(),
+                        inbound.pingEveryMin(),
+                        inbound.inboundMaxBytes(),
+                        /* messageTimeout= */ LoopClock.NEVER),
                 standard.outbound(),
                 new GrpcLimits.Timeouts(TIMEOUT, quiet, silence, TIMEOUT, TIMEOUT, blocked));
     }

@@ -65,6 +65,7 @@ final class ClusterMembershipTest {
                 .membership()
                 .reportTrouble(new NodeTrouble(NodeTrouble.Kind.LOG, Phrase.of("slow")));
         await().until(() -> !view.isSteady());
+        await().until(() -> view.now().nodes().getLast().problem().english(), "slow"::equals);
         await().until(view::isSteady);
         assertThat(view.recent().nodes().getLast().problem().english()).isEqualTo("slow");
 

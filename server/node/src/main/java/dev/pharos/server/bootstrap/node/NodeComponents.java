@@ -1,6 +1,7 @@
 package dev.pharos.server.bootstrap.node;
 
 import dev.pharos.server.api.http.AccessListener;
+import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.spi.finding.Findings;
@@ -24,4 +25,5 @@ public record NodeComponents(
         Optional<ClusterRuntime> cluster,
         AccessListener accessListener,
         Findings findings,
-        Optional<OperatorAccess> operator) {}
+        Optional<OperatorAccess> operator,
+        PasswordHasher hasher) {}

@@ -126,7 +126,15 @@ final class NodeCore {
                                 membership
                                         .map(ClusterMembership::peerMemoryLimits)
                                         .orElse(StateMemoryLimits.NONE));
-        services = NodeServices.of(runtime, componentSettings, logs, dispatcher, memory, gate);
+        services =
+                NodeServices.of(
+                        runtime,
+                        componentSettings,
+                        logs,
+                        dispatcher,
+                        memory,
+                        gate,
+                        components.hasher());
         new DirectorySettings(settings).apply(services.accounts().logins(), findings);
         log.tables().map(DurableLog.Tables::accounts).ifPresent(this::syncAccounts);
 

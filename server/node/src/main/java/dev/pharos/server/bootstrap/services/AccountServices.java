@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.services;
 
+import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.account.AccountLog;
 import dev.pharos.server.service.account.AccountService;
@@ -25,7 +26,11 @@ public record AccountServices(
         AccountService accounts,
         AuditService audit) {
     public static AccountServices of(
-            NodeRuntime runtime, CommandLog log, LevelGate gate, SessionTokens.Settings settings) {
+            NodeRuntime runtime,
+            CommandLog log,
+            LevelGate gate,
+            SessionTokens.Settings settings,
+            PasswordHasher hasher) {
         AccountLog accountLog = new AccountLog(runtime, log, gate);
         var missingRights = new MissingRightsLog(runtime::millis);
         AccessControl access =
@@ -33,7 +38,7 @@ public record AccountServices(
                         accountLog::view, new AuditRecorder(runtime, log, gate), missingRights);
         var sessions = new SessionTokens(accountLog, settings);
         var apiTokens = new ApiTokenLogins(runtime, accountLog, log);
-        LoginService logins = new LoginService(runtime, accountLog, sessions, apiTokens);
+        LoginService logins = new LoginService(runtime, accountLog, sessions, apiTokens, hasher);
         return new AccountServices(
                 accountLog,
                 access,

@@ -8,6 +8,7 @@ import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.server.api.json.ai.AgentDocuments;
 import dev.pharos.server.api.json.ai.AssetDocuments;
 import dev.pharos.server.api.json.ai.McpDocuments;
+import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.push.PushDispatcher;
@@ -62,13 +63,14 @@ public record NodeServices(
             Logs logs,
             PushDispatcher dispatcher,
             MemoryMonitor memory,
-            LevelGate gate) {
+            LevelGate gate,
+            PasswordHasher hasher) {
         StateMachines stateMachines = gate.state();
         DurableLog log = logs.durable();
         CommandLog durable = log.services();
 
         AccountServices accounts =
-                AccountServices.of(runtime, durable, gate, components.auth().tokens());
+                AccountServices.of(runtime, durable, gate, components.auth().tokens(), hasher);
         AccessControl access = accounts.access();
         NamingStateMachine naming = stateMachines.naming();
         ConfigStateMachine configState = stateMachines.configs();

@@ -11,6 +11,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.auth.RunningNode;
 import dev.pharos.server.api.http.AccessListener;
+import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.diagnosis.FindingRegistry;
@@ -67,7 +68,8 @@ final class AuditTrailTest {
                         Optional.empty(),
                         AccessListener.NONE,
                         new FindingRegistry(),
-                        Optional.empty());
+                        Optional.empty(),
+                        new PasswordHasher(/* cost= */ 4));
         node = new RunningNode(settings, components);
     }
 

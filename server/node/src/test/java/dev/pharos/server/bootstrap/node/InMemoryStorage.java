@@ -5,6 +5,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.AccessListener;
+import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.diagnosis.FindingRegistry;
@@ -42,7 +43,8 @@ public record InMemoryStorage(ConfigHistoryStore historyStore) implements Durabl
                 Optional.empty(),
                 AccessListener.NONE,
                 findings,
-                operator);
+                operator,
+                new PasswordHasher(/* cost= */ 4));
     }
 
     @Override

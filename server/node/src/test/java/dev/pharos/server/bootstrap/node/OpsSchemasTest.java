@@ -198,6 +198,7 @@ final class OpsSchemasTest {
                         (type, json) ->
                                 assertThat(RpcProbe.json(client.ask(type, json)))
                                         .contains("\"resultCode\":200"));
+        call("GET /clients", "");
         call("GET /config/listeners", CONFIG);
         call("GET /config/delivery", CONFIG);
         call("GET /lock/list", "");
@@ -307,7 +308,7 @@ final class OpsSchemasTest {
         call("GET /service/troubled", "");
         awaitText("GET /service/dependencies", "serviceName=db", "shop");
         awaitText("GET /service/dependencies", "serviceName=shop", "db");
-        call("GET /clients", "");
+
         call("DELETE /instance/override", stored);
         call("DELETE /instance", stored);
     }

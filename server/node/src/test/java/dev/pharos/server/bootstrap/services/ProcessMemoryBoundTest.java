@@ -12,6 +12,7 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.ServiceDefinition;
+import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.codec.Subjects;
@@ -86,7 +87,8 @@ final class ProcessMemoryBoundTest {
                             (_, content) -> content),
                     dispatcher,
                     new MemoryMonitor(findings, () -> others),
-                    new LevelGate(MemberLevels.ALONE, stateMachines));
+                    new LevelGate(MemberLevels.ALONE, stateMachines),
+                    new PasswordHasher());
 
     @Test
     void refusesConfigurationsAboveTheLimitUntilOthersAreRemoved() {

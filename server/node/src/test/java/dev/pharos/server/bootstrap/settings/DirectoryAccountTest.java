@@ -48,7 +48,13 @@ final class DirectoryAccountTest {
             CommandLog log = new InMemoryCommandLog(runtime, state);
             LevelGate gate = new LevelGate(MemberLevels.ALONE, state);
             LoginService logins =
-                    AccountServices.of(runtime, log, gate, components.auth().tokens()).logins();
+                    AccountServices.of(
+                                    runtime,
+                                    log,
+                                    gate,
+                                    components.auth().tokens(),
+                                    new PasswordHasher())
+                            .logins();
             for (String name : List.of("ann", "LDAP_ann")) {
                 log.append(new CreateUser(name, placeholder, new Author("", ""), 0))
                         .toCompletableFuture()

@@ -45,7 +45,7 @@ public final class LoginService {
     private final AccountLog accounts;
     private final SessionTokens sessions;
     private final ApiTokenLogins tokens;
-    private final PasswordHasher hasher = new PasswordHasher();
+    private final PasswordHasher hasher;
     private final FailedLogins failedLogins;
     private final RecentPasswords passwords = new RecentPasswords();
 
@@ -65,7 +65,9 @@ public final class LoginService {
             NodeRuntime runtime,
             AccountLog accounts,
             SessionTokens sessions,
-            ApiTokenLogins tokens) {
+            ApiTokenLogins tokens,
+            PasswordHasher hasher) {
+        this.hasher = hasher;
         this.runtime = runtime;
         this.accounts = accounts;
         this.sessions = sessions;
