@@ -80,16 +80,6 @@
         <nullaway.version>0.13.8</nullaway.version>
         <google-java-format.version>1.35.0</google-java-format.version>
 
-        <!-- All checks with their default severity; -Werror makes warnings errors.
-             To turn a check off, add -Xep:Check:OFF with a reason here. -->
-        <errorprone.flags>
-            -Xplugin:ErrorProne
-            -XepDisableWarningsInGeneratedCode
-            -XepExcludedPaths:.*/src/test/java/.*
-            -Xep:NullAway:ERROR
-            -XepOpt:NullAway:AnnotatedPackages=dev.pharos
-            -XepOpt:NullAway:JSpecifyMode=true
-        </errorprone.flags>
         <!-- The profile "checks" changes these two values. -->
         <build.folder>target</build.folder>
         <checks.phase>none</checks.phase>
@@ -608,34 +598,12 @@
             <properties>
                 <build.folder>target/checks</build.folder>
                 <checks.phase>validate</checks.phase>
+                <maven.main.skip>true</maven.main.skip>
+                <maven.resources.skip>true</maven.resources.skip>
             </properties>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-compiler-plugin</artifactId>
-                        <configuration>
-                            <compilerArgs combine.children="append">
-                                <arg>-XDcompilePolicy=simple</arg>
-                                <arg>--should-stop=ifError=FLOW</arg>
-                                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                                <arg>${errorprone.flags}</arg>
-                            </compilerArgs>
-                            <annotationProcessorPaths>
-                                <path>
-                                    <groupId>com.google.errorprone</groupId>
-                                    <artifactId>error_prone_core</artifactId>
-                                    <version>${errorprone.version}</version>
-                                </path>
-                                <path>
-                                    <groupId>com.uber.nullaway</groupId>
-                                    <artifactId>nullaway</artifactId>
-                                    <version>${nullaway.version}</version>
-                                </path>
-                            </annotationProcessorPaths>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
+            <modules>
+                <module>testkit/checks</module>
+            </modules>
         </profile>
     </profiles>
 </project>

@@ -10,7 +10,7 @@ export default defineConfig(
   hooks.configs.flat.recommended,
   {
     languageOptions: {
-      parserOptions: { projectService: { allowDefaultProject: ['eslint.config.js'] } },
+      parserOptions: { project: true },
     },
     rules: {
       eqeqeq: 'error',
@@ -28,5 +28,5 @@ export default defineConfig(
       '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
     },
   },
-  { files: ['tests/provider.js'], extends: [ts.configs.disableTypeChecked] },
+  { files: ['tests/provider.js', 'eslint.config.js'], extends: [ts.configs.disableTypeChecked] },
 );
