@@ -126,7 +126,7 @@ awk '{ passed += $1; failed += $3; skipped += $5 }
     "$RESULTS"/*.counts || die "no test was selected; check the names, and add --all for a long test"
 # Fails if a named class did not run, even though other classes did.
 say "$tests" | tr , '\n' | sed 's/#.*//; /[*]/d; /^$/d' | while read -r class; do
-    grep -q " $class\$" "$RESULTS"/*.times ||
+    grep -q " $class\$" "$RESULTS"/*.times || grep -q "^skipped $class:" "$RESULTS"/*.log ||
         die "{name} did not run; check the name, and add --all or --clients" -- name "$class"
 done || result=1
 exit $result

@@ -13,7 +13,7 @@
     <name>Pharos type checks</name>
     <description>
         Runs Error Prone and NullAway on the sources of all modules, in one run of the compiler.
-        Each run loads Error Prone again, and its warm-up costs more than the check of a module.
+        Separate runs would each load and warm up Error Prone. Add each new module to the roots below.
     </description>
 
     <properties>
@@ -28,7 +28,7 @@
         </errorprone.flags>
     </properties>
 
-    <!-- These modules bring the libraries of all sources. -->
+    <!-- These dependencies put the libraries of all modules on the class path. -->
     <dependencies>
         <dependency>
             <groupId>dev.pharos</groupId>

@@ -72,11 +72,11 @@ public final class GrpcTestClient implements AutoCloseable {
         try {
             client.setUp("{\"labels\":{\"module\":\"lock\"}}");
             return client;
-        } catch (CompletionException | ConditionTimeoutException failure) {
+        } catch (RuntimeException failure) {
             client.close();
-            throw failure instanceof CompletionException
-                    ? failure
-                    : new CompletionException(failure);
+            throw failure instanceof ConditionTimeoutException
+                    ? new CompletionException(failure)
+                    : failure;
         }
     }
 

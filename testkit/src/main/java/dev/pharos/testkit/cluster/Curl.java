@@ -190,7 +190,10 @@ public final class Curl implements AutoCloseable {
         return ask("GET", "/v1/ns/instance/list", "serviceName", service, "healthyOnly", "true");
     }
 
-    /** Returns whether the node answers a strong read, which needs a leader. */
+    /**
+     * Returns whether the node answers a strong read of services, which needs a leader. With MySQL,
+     * a read of configurations needs no leader.
+     */
     public boolean takesPart() {
         return readStrongly().statusCode() == HTTP_OK;
     }
@@ -208,7 +211,7 @@ public final class Curl implements AutoCloseable {
         return send("GET", "/v1/ns/service/list", strong);
     }
 
-    /** Fails unless the node takes part, and sees so many living members that vote. */
+    /** Fails unless the node takes part, and sees exactly {@code members} live voters. */
     public void assertInClusterOf(int members) {
         List<String> seen = send("GET", "/serverlist").body().lines().toList();
         if (seen.size() != members) {

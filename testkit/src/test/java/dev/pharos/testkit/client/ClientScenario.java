@@ -9,7 +9,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -355,7 +354,7 @@ final class ClientScenario implements AutoCloseable {
                 .atMost(EXPIRED)
                 .untilAsserted(
                         () -> {
-                            assertThat(Collections.disjoint(before, connections())).isTrue();
+                            assertThat(connections()).noneMatch(before::contains);
                             assertThat(curl.instances(service)).contains("20.18.7.1");
                             assertThat(reaches(service)).isTrue();
                         });

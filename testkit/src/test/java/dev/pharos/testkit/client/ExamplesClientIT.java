@@ -37,7 +37,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("examples")
 @ResourceLock("jars of the examples")
-// JUnit runs all parameterized classes on one thread; the contracts must not wait for this lock.
 final class ExamplesClientIT {
     private static final Path FOLDER = Path.of("target", "clients", "examples").toAbsolutePath();
     private static final String LOGINS = "nacos.core.auth.enabled=true";

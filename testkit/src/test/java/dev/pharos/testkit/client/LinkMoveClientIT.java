@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Moves the Java examples across a link to Pharos and back, under constant calls, and counts the
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
         matches = "true",
         disabledReason = "only with --clients")
 // ExamplesClientIT builds the same jars, and holds the same lock.
+@ResourceLock("jars of the examples")
 final class LinkMoveClientIT {
     private static final Path FOLDER = Path.of("target", "clients", "move").toAbsolutePath();
     private static final String EXTERNAL = System.getProperty("link.other", "");

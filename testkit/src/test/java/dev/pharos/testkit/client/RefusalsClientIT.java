@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
         matches = "true",
         disabledReason = "only with --clients")
 // ExamplesClientIT builds the same jars, and holds the same lock.
+@ResourceLock("jars of the examples")
 final class RefusalsClientIT {
     private static final Path FOLDER = Path.of("target", "clients", "refusals").toAbsolutePath();
     private static final String GROUP = "DEFAULT_GROUP";

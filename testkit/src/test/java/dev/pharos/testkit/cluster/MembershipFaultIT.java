@@ -196,7 +196,7 @@ final class MembershipFaultIT {
             try (Curl curl = new Curl(address(node))) {
                 await().untilAsserted(
                                 () -> {
-                                    assertThat(curl.takesPart()).isTrue();
+                                    curl.assertTakesPart();
                                     assertThat(curl.send("GET", READINESS).statusCode())
                                             .isEqualTo(200);
                                     assertThat(curl.send("GET", "/v1/cs/configs", CONFIG).body())

@@ -155,8 +155,8 @@ final class RollingUpgradeFaultIT {
         Awaitility.await("all nodes are up")
                 .untilAsserted(
                         () ->
-                                assertThat(run(node, "status").split(" UP ", -1).length)
-                                        .isGreaterThan(cluster.nodes().size()));
+                                assertThat(run(node, "status").split(" UP ", -1))
+                                        .hasSizeGreaterThan(cluster.nodes().size()));
     }
 
     private static void addUserAndNamespace(NodeProcess node, String name) {

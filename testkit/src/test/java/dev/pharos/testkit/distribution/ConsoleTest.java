@@ -42,7 +42,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * The web console: its unit tests run, and a Chromium uses it at nodes of the distribution. The
  * steps in the browser are in {@code console/tests}.
  */
-
 // Chromium fails its open requests when a network interface of the machine comes or goes.
 @ResourceLock(value = "cut cables", mode = ResourceAccessMode.READ)
 final class ConsoleTest {

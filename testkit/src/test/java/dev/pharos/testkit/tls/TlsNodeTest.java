@@ -258,8 +258,8 @@ final class TlsNodeTest {
                         Optional.empty(),
                         AccessListener.NONE,
                         new FindingRegistry(),
-                        Optional.empty()),
-                new PasswordHasher(/* cost= */ 4));
+                        Optional.empty(),
+                        new PasswordHasher(/* cost= */ 4)));
     }
 
     private static HttpClient client(TestCertificate trusted) {

@@ -16,7 +16,9 @@ import org.junit.platform.launcher.TestIdentifier;
 final class LoadLimit implements TestExecutionListener {
     private static final double BUSY = 0.85;
 
-    /** The time over which the load is measured. A new class shows its load within this time. */
+    /**
+     * The pause between two readings of the load. The class that started last uses the CPU by then.
+     */
     private static final Duration SAMPLE = Duration.ofSeconds(1);
 
     private final int classesWhenBusy;
@@ -47,6 +49,7 @@ final class LoadLimit implements TestExecutionListener {
     void enter() {
         queue.lock();
         try {
+            var _ = loadSinceLastCall.getAsDouble(); // Starts a new measurement.
             boolean isBusy = true;
             while (isBusy && running.get() >= classesWhenBusy) {
                 LockSupport.parkNanos(SAMPLE.toNanos());

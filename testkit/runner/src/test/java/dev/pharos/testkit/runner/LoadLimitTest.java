@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 final class LoadLimitTest {
     @Test
     void startsAnExtraClassOnlyWhenTheMachineHasIdleTime() {
-        Queue<Double> loads = new ArrayDeque<>(List.of(1.0, 0.5, 0.1));
+        Queue<Double> loads = new ArrayDeque<>(List.of(0.0, 0.0, 1.0, 0.5, 0.1));
         var limit = new LoadLimit(1, loads::remove);
 
         limit.enter();
-        assertThat(loads).hasSize(3);
+        assertThat(loads).hasSize(4);
 
         limit.enter();
         assertThat(loads).containsExactly(0.1);

@@ -51,7 +51,7 @@ final class Loops implements AutoCloseable {
     @Override
     public void close() {
         over.countDown();
-        // Each failure is thrown only once, because a loop can be closed twice.
+        // Removes each loop, so that a second close does not throw its failure again.
         while (!running.isEmpty()) {
             running.removeFirst().join();
         }

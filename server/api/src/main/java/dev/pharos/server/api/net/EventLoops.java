@@ -29,7 +29,9 @@ public final class EventLoops implements AutoCloseable {
         this(newGroup(threads));
     }
 
-    /** Uses these loops. The timeouts of connections follow the ticker of the loops. */
+    /**
+     * Lets tests supply loops with a virtual clock. The timeouts of connections follow that clock.
+     */
     EventLoops(EventLoopGroup group) {
         this.group = group;
     }

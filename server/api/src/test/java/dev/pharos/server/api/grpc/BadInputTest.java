@@ -204,6 +204,7 @@ final class BadInputTest {
                         RunningEngine.limits(NEVER, NEVER).timeouts());
         engine = RunningEngine.ready(few, handler);
         RpcProbe greedy = engine.probe();
+        greedy.ask("ServerCheckRequest", "{}");
         for (int n = 0; n < 40; n++) {
             greedy.openStream();
         }

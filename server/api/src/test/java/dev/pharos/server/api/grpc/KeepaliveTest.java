@@ -96,8 +96,7 @@ final class KeepaliveTest {
             probe.setUp("{}");
             assertThat(handler.disconnected).isEmpty();
             relay.dropTraffic();
-            engine.clock.passDuring(
-                    () -> await().until(handler.disconnected::size, size -> size == 1));
+            engine.clock.passUntil(handler.disconnected::size, size -> size == 1);
             assertThat(handler.only().offer(new RecordedPush("a", "{}"))).isFalse();
             assertThat(probe.streamEnd()).as("the client cannot know").isNotDone();
         }

@@ -70,7 +70,9 @@ final class LivenessTest {
     @Test
     void endsAStreamWithoutASetUp() {
         with(RunningEngine.limits(NEVER, NEVER));
-        RpcProbe probe = engine.probe().openStream();
+        RpcProbe probe = engine.probe();
+        probe.ask("ServerCheckRequest", "{}");
+        probe.openStream();
         Status end = engine.clock.passDuring(probe.streamEnd()::get);
         assertThat(end.getCode()).isEqualTo(Status.Code.DEADLINE_EXCEEDED);
     }
@@ -101,8 +103,7 @@ final class LivenessTest {
         for (int n = 0; n < 10; n++) {
             handler.only().offer(new RecordedPush("key" + n, BIG));
         }
-        engine.clock.passDuring(
-                () -> await().until(() -> handler.disconnected.size(), seen -> seen == 1));
+        engine.clock.passUntil(() -> handler.disconnected.size(), seen -> seen == 1);
         assertThat(handler.only().offer(new RecordedPush("a", "{}"))).isFalse();
     }
 
@@ -141,8 +142,7 @@ final class LivenessTest {
         for (int n = 0; n < 20; n++) {
             var _ = probe.askWithoutReading(request);
         }
-        engine.clock.passDuring(
-                () -> await().until(() -> handler.disconnected.size(), seen -> seen == 1));
+        engine.clock.passUntil(() -> handler.disconnected.size(), seen -> seen == 1);
     }
 
     @Test

@@ -13,8 +13,9 @@ final class PushPausesTest {
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     private final ScriptedPayloadHandler handler = new ScriptedPayloadHandler();
-    private RunningEngine engine = RunningEngine.ready(RunningEngine.standard(), handler);
-    private RpcProbe probe = engine.probe().setUp("{}");
+    private final RunningEngine engine =
+            RunningEngine.ready(RunningEngine.limits(NEVER, NEVER), handler);
+    private final RpcProbe probe = engine.probe().setUp("{}");
 
     @AfterEach
     void stop() {
@@ -37,10 +38,6 @@ final class PushPausesTest {
 
     @Test
     void sendsWhatItHeldToAClientThatAcknowledgesNothing() {
-        engine.close();
-        handler.connected.clear();
-        engine = RunningEngine.ready(RunningEngine.limits(NEVER, NEVER), handler);
-        probe = engine.probe().setUp("{}");
 
         offer("config", 1);
         probe.next();
@@ -63,11 +60,11 @@ final class PushPausesTest {
     void holdsPushesBehindAnAnswerAboutTheSameSubject() {
         GrpcConnection connection = handler.only();
         connection.pause(List.of("config"), PAUSE);
-        connection.pause(List.of("config"), Duration.ofSeconds(10));
+        connection.pause(List.of("config"), Duration.ofMinutes(2));
         offer("config", 1);
         offer("other", 2);
         assertThat(RpcProbe.json(probe.next())).endsWith("\"n\":2}");
-        engine.clock.pass(Duration.ofSeconds(10));
+        engine.clock.pass(Duration.ofMinutes(2));
         assertThat(RpcProbe.json(probe.next())).endsWith("\"n\":1}");
     }
 

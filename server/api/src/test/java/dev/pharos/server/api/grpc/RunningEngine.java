@@ -80,7 +80,8 @@ final class RunningEngine implements AutoCloseable {
     }
 
     /**
-     * Returns limits with these two timeouts. The other timeouts end when a test moves the clock.
+     * Returns limits with these two timeouts. Set-ups, liveness checks and acknowledgements get
+     * {@link LoopClock#TIMEOUT}.
      */
     static GrpcLimits limits(Duration silence, Duration blocked) {
         GrpcLimits standard = GrpcLimits.STANDARD;

@@ -128,11 +128,7 @@ final class HttpLimitsTest {
             assertThat(used.response().status()).isEqualTo(200);
             assertThat(server.clock.passDuring(mute::isEnded)).isTrue();
             assertThat(server.clock.passDuring(used::isEnded)).isTrue();
-            server.clock.passDuring(
-                    () ->
-                            await().until(
-                                            () -> server.server.parts.connections(),
-                                            seen -> seen.isEmpty()));
+            server.clock.passUntil(() -> server.server.parts.connections(), seen -> seen.isEmpty());
         }
     }
 
@@ -155,11 +151,7 @@ final class HttpLimitsTest {
             var _ =
                     client.receives(
                             Duration.ofMinutes(1)); // the server has accepted the connection
-            server.clock.passDuring(
-                    () ->
-                            await().until(
-                                            () -> server.server.parts.connections(),
-                                            seen -> seen.isEmpty()));
+            server.clock.passUntil(() -> server.server.parts.connections(), seen -> seen.isEmpty());
             assertThat(client.isEnded()).isTrue();
             assertThat(server.serves()).isTrue();
         }

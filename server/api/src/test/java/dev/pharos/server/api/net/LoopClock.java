@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
  * A virtual clock for event loops with real sockets. It runs like the real clock, and a test can
@@ -22,7 +23,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * timeouts to {@link #NEVER}.
  */
 public final class LoopClock implements Ticker {
-    /** Longer than any wait of a test, so this time ends only when the test moves the clock. */
+    /**
+     * Longer than any wait of a test, so this timeout expires only when the test moves the clock.
+     */
     public static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     public static final Duration NEVER = Duration.ofDays(365);
@@ -47,20 +50,21 @@ public final class LoopClock implements Ticker {
         runDueTimers();
     }
 
-    /**
-     * Runs a blocking call, and lets one {@link #TIMEOUT} after another pass until the call
-     * returns.
-     */
+    /** Moves the clock forward in steps of {@link #TIMEOUT} until a value meets the condition. */
+    public <T> void passUntil(Callable<T> value, Predicate<T> condition) {
+        await().until(
+                        () -> {
+                            pass(TIMEOUT);
+                            return value.call();
+                        },
+                        condition);
+    }
+
+    /** Moves the clock forward in steps of {@link #TIMEOUT} until a blocking call returns. */
     public <T> T passDuring(Callable<T> call) {
         var task = new FutureTask<>(call);
         Thread.ofPlatform().daemon().start(task);
-        await("the end of the call")
-                .until(
-                        () -> {
-                            pass(TIMEOUT);
-                            return task.state();
-                        },
-                        state -> state != FutureTask.State.RUNNING);
+        passUntil(task::state, state -> state != FutureTask.State.RUNNING);
         if (task.state() == FutureTask.State.FAILED) {
             throw new AssertionError(task.exceptionNow());
         }

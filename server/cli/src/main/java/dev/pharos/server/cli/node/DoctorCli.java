@@ -55,8 +55,8 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
     private static final int PORT_MAX = 65_535;
 
     /**
-     * The longest time that a node needs to name a cause. A peer counts as unreachable after five
-     * seconds of silence, and the finding must then last for four more checks, a second apart.
+     * The longest wait for a finding. A peer counts as unreachable after five seconds of silence.
+     * The node reports the finding four seconds later. One more second is a margin.
      */
     private static final Duration FINDINGS_DELAY = Duration.ofSeconds(10);
 

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param accessListener the listener that is notified of every HTTP response
  * @param findings receives the problems that an operator should fix
  * @param operator the credentials of the data folder's owner
+ * @param hasher hashes and verifies passwords
  */
 public record NodeComponents(
         DurableStorage.Factory storageFactory,
