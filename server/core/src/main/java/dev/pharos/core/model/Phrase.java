@@ -2,7 +2,6 @@ package dev.pharos.core.model;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
@@ -307,16 +306,9 @@ public final class Phrase {
     @Override
     public boolean equals(Object other) {
         return this == other
-                || (other instanceof Phrase phrase && (hasPartsOf(phrase) || hasTextsOf(phrase)));
-    }
-
-    /** Compares the templates and the values, which is much faster than filling the templates. */
-    private boolean hasPartsOf(Phrase other) {
-        return hasTemplateOf(other) && Objects.equals(values, other.values);
-    }
-
-    private boolean hasTextsOf(Phrase other) {
-        return english().equals(other.english()) && chinese().equals(other.chinese());
+                || (other instanceof Phrase phrase
+                        && english().equals(phrase.english())
+                        && chinese().equals(phrase.chinese()));
     }
 
     @Override

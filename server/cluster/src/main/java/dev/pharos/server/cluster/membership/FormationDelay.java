@@ -1,8 +1,8 @@
 package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.Phrase;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Delays the founding of a cluster whose node list is a DNS name, until the set of nodes has been
@@ -14,8 +14,7 @@ final class FormationDelay {
 
     private final NodeId self;
     private final Duration stableTime;
-    private ClusterFormation before =
-            ClusterFormation.Waiting.briefly(new Phrase("this node is starting"));
+    private Optional<ClusterFormation.AwaitStability> before = Optional.empty();
     private long sinceMillis;
 
     FormationDelay(NodeId self, Duration stableTime) {
@@ -29,13 +28,16 @@ final class FormationDelay {
      * and this node has the lowest id.
      */
     ClusterFormation after(ClusterFormation decided, long nowMillis) {
-        if (!decided.equals(before)) {
-            before = decided;
+        if (!(decided instanceof ClusterFormation.AwaitStability awaitStability)) {
+            before = Optional.empty();
+            return decided;
+        }
+        if (!before.equals(Optional.of(awaitStability))) {
+            before = Optional.of(awaitStability);
             sinceMillis = nowMillis;
         }
         boolean founds =
-                decided instanceof ClusterFormation.AwaitStability awaitStability
-                        && awaitStability.founder().equals(self)
+                awaitStability.founder().equals(self)
                         && nowMillis - sinceMillis >= stableTime.toMillis();
         return founds ? new ClusterFormation.Found() : decided;
     }
