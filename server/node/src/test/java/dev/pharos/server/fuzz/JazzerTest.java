@@ -8,20 +8,24 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Checks the law of {@link Parser} with Jazzer, which keeps the inputs that reach new code. Each
  * parser gets a process, and a new folder in {@code target/jazzer} with the log and a failing
  * input. {@code -Dparser=} selects by name, {@code -Dseed=} and {@code -Dcases=} change the search.
  *
- * <p>The processes run one at a time, so that they leave CPU time for the other tests.
+ * <p>One process runs on each core.
  */
 @Tag("all")
+@Execution(ExecutionMode.CONCURRENT)
 final class JazzerTest {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int CASES = Integer.getInteger("cases", 30_000);
@@ -32,9 +36,21 @@ final class JazzerTest {
      */
     private static final int HANG_SECONDS = 120;
 
+    private final Semaphore cores = new Semaphore(Runtime.getRuntime().availableProcessors());
+
     @TestFactory
     Stream<DynamicTest> findsNoInputThatBreaksTheLaw(@TempDir Path folder) throws IOException {
-        return DynamicTest.stream(Parsers.selected(folder), Parsers.Entry::name, JazzerTest::fuzz);
+        return DynamicTest.stream(
+                Parsers.selected(folder), Parsers.Entry::name, this::fuzzOnAFreeCore);
+    }
+
+    private void fuzzOnAFreeCore(Parsers.Entry entry) throws IOException, InterruptedException {
+        cores.acquire();
+        try {
+            fuzz(entry);
+        } finally {
+            cores.release();
+        }
     }
 
     private static void fuzz(Parsers.Entry entry) throws IOException, InterruptedException {
