@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.net.EventLoops;
+import dev.pharos.server.api.net.LoopClock;
 import dev.pharos.server.fixtures.ReservedPorts;
 import dev.pharos.server.spi.log.CatchUpStatus;
 import java.io.DataInputStream;
@@ -35,7 +36,8 @@ final class DnsServerTest {
     private static final Optional<Fault> LAGS =
             Optional.of(new Fault.Unavailable(Phrase.of("lags"), Phrase.of("")));
 
-    private final EventLoops loops = new EventLoops(1);
+    private final LoopClock clock = new LoopClock(1);
+    private final EventLoops loops = clock.loops();
     private final InetSocketAddress address =
             new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), ReservedPorts.one());
     private volatile Optional<Fault> stale = Optional.empty();
@@ -148,9 +150,9 @@ final class DnsServerTest {
 
     @Test
     void anIdleConnectionIsClosed() throws IOException {
-        start(1, new DnsServer.Limits(Duration.ofMillis(50), 1));
+        start(1, new DnsServer.Limits(LoopClock.TIMEOUT, 1));
         try (Socket socket = connect()) {
-            assertThat(socket.getInputStream().read()).isEqualTo(-1);
+            assertThat(clock.<Integer>passDuring(socket.getInputStream()::read)).isEqualTo(-1);
         }
     }
 

@@ -24,6 +24,7 @@ import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.fixtures.InMemoryHistoryStore;
+import dev.pharos.server.fixtures.SkippingRuntime;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.remote.webhook.Receiver;
 import dev.pharos.server.runtime.SystemRuntime;
@@ -54,11 +55,11 @@ import org.junit.jupiter.api.TestInstance;
 /** Webhooks from the command line to the receiver, at one node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class WebhookCliTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Configuration.AuditStamp BY =
             new Configuration.AuditStamp(new Author("ann", ""), 1);
 
     private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
+    private final SkippingRuntime clock = new SkippingRuntime(runtime);
     private final CapturingStorage storage =
             new CapturingStorage(new InMemoryHistoryStore(), new CompletableFuture<>());
     private final NodeComponents components = InMemoryStorage.components(() -> storage);
@@ -87,7 +88,7 @@ final class WebhookCliTest {
                         .with(SettingKeys.WEBHOOK_CONSOLE_URL, "https://pharos.invalid/nacos/")
                         .with(SettingKeys.WEBHOOK_SERVICE_DELAY, Duration.ofSeconds(1))
                         .with(SettingKeys.RESTART_GRACE, Duration.ofSeconds(1));
-        node = LocalNode.start(runtime, settings, components);
+        node = LocalNode.start(clock, settings, components);
         client = NodeClient.forAddress("127.0.0.1:" + node.httpPort());
     }
 
@@ -132,12 +133,12 @@ final class WebhookCliTest {
             components
                     .findings()
                     .report(FindingKind.DATABASE_UNUSABLE.at("db").with("reason", "s3cret"));
-            await().atMost(PATIENCE).until(() -> receiver.events().size(), seen -> seen >= 5);
+            await().until(() -> receiver.events().size(), seen -> seen >= 5);
             client.delete("/v1/ns/instance", instance);
             append(
                     new ReviewCommand.Revise(
                             1, 1, new ChangeRequest.Proposal("s3cret", List.of()), BY));
-            await().atMost(PATIENCE).until(() -> receiver.events().size(), seen -> seen >= 7);
+            await().until(() -> receiver.events().size(), seen -> seen >= 7);
 
             assertThat(receiver.events())
                     .extracting(
@@ -160,8 +161,7 @@ final class WebhookCliTest {
             var bob = new Configuration.AuditStamp(new Author("bob", ""), 2);
             append(new ReviewCommand.Approve(1, 2, "s3cret", bob));
             String link = "https://pharos.invalid/nacos/#/requests/detail?namespaceId=prod&id=1";
-            await().atMost(PATIENCE)
-                    .untilAsserted(
+            await().untilAsserted(
                             () ->
                                     assertThat(receiver.messages().toString())
                                             .contains(
@@ -183,8 +183,7 @@ final class WebhookCliTest {
             receiver.answer(503, "");
             run("add", "late", receiver.url("/t0ken-t0ken"), "--events", "config");
             publish("", "late", Map.of());
-            await().atMost(PATIENCE)
-                    .pollInterval(Duration.ofMillis(500))
+            await().pollInterval(Duration.ofMillis(500))
                     .until(() -> run("list").text(), seen -> seen.contains("status 503"));
             assertThat(run("test", "late"))
                     .isEqualTo(
@@ -192,7 +191,7 @@ final class WebhookCliTest {
                                     1, "pharos: the test message was not delivered: status 503"));
             receiver.answer(200, "");
             run("change", "late", "--language", "zh");
-            await().atMost(PATIENCE).until(() -> receiver.events(), seen -> !seen.isEmpty());
+            await().until(() -> receiver.events(), seen -> !seen.isEmpty());
 
             assertThat(receiver.messages().getFirst().body())
                     .contains(receiver.events().getFirst().text("id", "none"));
@@ -233,7 +232,7 @@ final class WebhookCliTest {
                                                     runtime.millis()))
                             .toList();
             append(new ConfigCommand.ChangeSet(new TreeMap<>(), steps, 0, runtime.millis()));
-            await().atMost(PATIENCE).until(() -> receiver.messages(), seen -> !seen.isEmpty());
+            await().until(() -> receiver.messages(), seen -> !seen.isEmpty());
             assertThat(receiver.messages().getFirst().body())
                     .contains("Published public/import/d0 by ann")
                     .containsPattern("and [34]\\d\\d more configuration changes");
@@ -248,12 +247,11 @@ final class WebhookCliTest {
             receiver.refuse("casino");
             run("add", "strict", receiver.url("/a"), "--format", "dingtalk", "--events", "config");
             publish("", "casino.example", Map.of());
-            await().atMost(PATIENCE).until(() -> receiver.messages(), seen -> !seen.isEmpty());
+            await().until(() -> receiver.messages(), seen -> !seen.isEmpty());
 
             publish("", "harmless", Map.of());
 
-            await().atMost(PATIENCE)
-                    .untilAsserted(
+            await().untilAsserted(
                             () ->
                                     assertThat(receiver.messages().getLast().body())
                                             .contains("harmless")
@@ -270,11 +268,19 @@ final class WebhookCliTest {
         try (Receiver receiver = new Receiver()) {
             receiver.answer(429, "");
             run("add", "limited", receiver.url("/"), "--events", "config");
+            long startNanos = clock.nanos();
             publish("", "limited", Map.of());
 
-            await().atMost(PATIENCE)
-                    .during(Duration.ofSeconds(5))
-                    .until(() -> receiver.messages().size(), seen -> seen == 1);
+            await().until(receiver::messages, seen -> !seen.isEmpty());
+            await().until(
+                            () -> {
+                                clock.skip(Duration.ofSeconds(4));
+                                return receiver.messages().size();
+                            },
+                            count -> count > 1);
+
+            assertThat(Duration.ofNanos(clock.nanos() - startNanos))
+                    .isGreaterThanOrEqualTo(Duration.ofSeconds(120));
         } finally {
             run("remove", "limited");
         }
