@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,7 +33,8 @@ final class ClocksFaultIT {
     private static final String TIMEOUTS =
             "preserved.heart.beat.timeout=60000,preserved.ip.delete.timeout=60000";
 
-    private static final Duration REMOVED = Duration.ofMinutes(5);
+    /** The timeouts, the time as an unconfirmed instance, and a margin. */
+    private static final Duration REMOVED = Duration.ofMinutes(2);
 
     private static final Path FOLDER = Path.of("target", "clocks");
 
@@ -48,7 +49,10 @@ final class ClocksFaultIT {
                                 ShiftedClock.flags(APART, FOLDER.resolve("ahead")),
                                 List.of(),
                                 ShiftedClock.flags(APART.negated(), FOLDER.resolve("behind"))),
-                        FOLDER);
+                        FOLDER,
+                        // The clients of several tests fall silent together, so their instances
+                        // become unconfirmed.
+                        "--set=pharos.registry.unconfirmed-max=10s");
         cluster.nodes().forEach(node -> curls.add(new Curl(node.address())));
     }
 
@@ -110,11 +114,16 @@ final class ClocksFaultIT {
         List<InstanceMonitor> monitors =
                 IntStream.range(0, 3).mapToObj(this::monitorSilentInstance).toList();
         // Shorter than the timeout, since part of that has passed already.
-        await().during(Duration.ofSeconds(5)).until(() -> noFlaws(monitors));
+        await().during(Duration.ofSeconds(5))
+                .untilAsserted(
+                        () -> assertThat(monitors).flatMap(InstanceMonitor::flaws).isEmpty());
         monitors.forEach(InstanceMonitor::close);
         for (int node = 0; node < 3; node++) {
             String service = "silent" + node;
-            awaitAtAll(REMOVED, curl -> !curl.instances(service).contains("20.18.4.1"));
+            for (Curl curl : curls) {
+                await().atMost(REMOVED)
+                        .until(() -> curl.instances(service), list -> !list.contains("20.18.4.1"));
+            }
         }
     }
 
@@ -123,19 +132,21 @@ final class ClocksFaultIT {
         return new InstanceMonitor(cluster.nodes(), "silent" + node, Set.of("20.18.4.1"));
     }
 
-    private static boolean noFlaws(List<InstanceMonitor> monitors) {
-        return monitors.stream().allMatch(monitor -> monitor.flaws().isEmpty());
-    }
-
     /** The last publish wins on every node, and the history has the same order everywhere. */
     @Test
     void ordersPublishesByTheLogInsteadOfByTheClocks() {
         curls.get(0).publishUntilAccepted("g", "order", "by the node ahead");
         curls.get(2).publishUntilAccepted("g", "order", "by the node behind");
-        awaitAtAll(curl -> curl.tryRead("g", "order").body().equals("by the node behind"));
+        awaitAtAll(
+                curl ->
+                        assertThat(curl.tryRead("g", "order").body())
+                                .isEqualTo("by the node behind"));
         curls.get(1).publishUntilAccepted("g", "order", "by the node between");
-        awaitAtAll(curl -> curl.tryRead("g", "order").body().equals("by the node between"));
-        awaitAtAll(curl -> history(curl, "order").size() == 3);
+        awaitAtAll(
+                curl ->
+                        assertThat(curl.tryRead("g", "order").body())
+                                .isEqualTo("by the node between"));
+        awaitAtAll(curl -> assertThat(history(curl, "order")).hasSize(3));
         List<String> history = history(curls.getFirst(), "order");
         assertThat(history.getLast()).startsWith("I");
         assertThat(curls).allSatisfy(curl -> assertThat(history(curl, "order")).isEqualTo(history));
@@ -161,7 +172,10 @@ final class ClocksFaultIT {
                     await().during(WATCHED)
                             .untilAsserted(() -> assertThat(monitor.flaws()).isEmpty());
                     victim.restart();
-                    awaitAtAll(curl -> curl.tryRead("g", "failover").body().equals(content));
+                    awaitAtAll(
+                            curl ->
+                                    assertThat(curl.tryRead("g", "failover").body())
+                                            .isEqualTo(content));
                     awaitEverywhere("beating", new TreeSet<>(ips));
                 }
             }
@@ -203,19 +217,13 @@ final class ClocksFaultIT {
     }
 
     private void awaitEverywhere(String service, Set<String> ips) {
-        awaitAtAll(curl -> InstanceMonitor.healthy(curl.instances(service)).equals(ips));
+        awaitAtAll(
+                curl ->
+                        assertThat(InstanceMonitor.healthy(curl.instances(service)))
+                                .isEqualTo(ips));
     }
 
-    private interface Seen {
-        boolean at(Curl curl);
-    }
-
-    private void awaitAtAll(Seen seen) {
-        awaitAtAll(Duration.ofMinutes(5), seen);
-    }
-
-    private void awaitAtAll(Duration within, Seen seen) {
-        Callable<Boolean> all = () -> curls.stream().allMatch(seen::at);
-        await().atMost(within).until(all);
+    private void awaitAtAll(Consumer<Curl> check) {
+        await().untilAsserted(() -> assertThat(curls).allSatisfy(check));
     }
 }
