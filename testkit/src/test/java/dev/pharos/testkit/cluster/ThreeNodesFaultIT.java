@@ -30,6 +30,9 @@ final class ThreeNodesFaultIT {
     private static final Duration FROZEN = Duration.ofSeconds(3);
     private static final Duration BETWEEN = Duration.ofSeconds(2);
 
+    /** Lets the faults meet snapshots, and keeps the log short that each restart replays. */
+    private static final String SNAPSHOTS = "--set=pharos.snapshot.entries=2000";
+
     /** Fault of a node. */
     private enum Fault {
         KILL,
@@ -92,7 +95,8 @@ final class ThreeNodesFaultIT {
     private static void runWithFaults(String name, int faults) throws Exception {
         long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);
-        try (NodeCluster cluster = NodeCluster.start(Path.of("target", "faults", name), 3);
+        try (NodeCluster cluster =
+                        NodeCluster.start(Path.of("target", "faults", name), 3, SNAPSHOTS);
                 CompareAndSetWriters writers =
                         new CompareAndSetWriters(cluster.nodes(), "cas", KEYS);
                 LongPollListeners listeners = new LongPollListeners(cluster.nodes())) {
