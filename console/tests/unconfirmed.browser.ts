@@ -31,7 +31,7 @@ test('marks unconfirmed instances without a reload, and removes them', async () 
   await look(page, 'unconfirmed-instances');
 
   const overview = await open('', { locale: 'zh-CN' });
-  await overview.getByText(/共 3 个.*最迟保留到 [\d-]+ [\d:]+$/).waitFor();
+  await overview.getByText(/共 3 个.*最早的将在 [\d-]+ [\d:]+ 过期/).waitFor();
   await button(overview, '移除未确认实例').waitFor();
   await look(overview, 'unconfirmed-finding');
 
