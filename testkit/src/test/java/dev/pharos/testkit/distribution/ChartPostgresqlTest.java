@@ -77,7 +77,7 @@ final class ChartPostgresqlTest {
 
     private static String shippedModules() throws IOException {
         String script = Files.readString(Repository.top().resolve("pharos")).replace("\\\n", "");
-        return Pattern.compile("(?m)^MODULES=(.+)")
+        return Pattern.compile("(?m)^JAVA_MODULES=(.+)")
                 .matcher(script)
                 .results()
                 .findFirst()
