@@ -129,6 +129,6 @@ awk '{ passed += $1; failed += $3; skipped += $5 }
 # Fails if a named class did not run, even though other classes did.
 say "$tests" | tr , '\n' | sed 's/#.*//; /[*]/d; /^$/d' | while read -r class; do
     grep -q " $class\$" "$RESULTS"/*.times || grep -q "^skipped $class:" "$RESULTS"/*.log ||
-        die "{name} did not run; check the name, and add --all or --clients" -- name "$class"
+        die "{name} did not run; check the name, and add --all for a long test" -- name "$class"
 done || result=1
 exit $result
