@@ -84,7 +84,7 @@ case $tier in
         [ "$tier" = all ] || TAGS="$TAGS & all"
         # Some waits of the long tests span a fault that lasts more than a minute.
         set -- -Dtests.wait=300 "$@"
-        # Many long tests load their nodes fully, but only some time after their start.
+        # Runs fewer classes at once, because many long tests begin quietly and later use all cores.
         pool=junit.jupiter.execution.parallel.config.fixed
         set -- -Dtests.long=true -XX:TieredStopAtLevel=4 "-D$pool.parallelism=5" "-D$pool.max-pool-size=5" "$@"
         ;;

@@ -30,7 +30,7 @@ final class ThreeNodesFaultIT {
     private static final Duration FROZEN = Duration.ofSeconds(3);
     private static final Duration BETWEEN = Duration.ofSeconds(2);
 
-    /** Lets the faults meet snapshots, and keeps the log short that each restart replays. */
+    /** Takes snapshots during the faults. A restart then replays only a short log. */
     private static final String SNAPSHOTS = "--set=pharos.snapshot.entries=2000";
 
     /** Fault of a node. */

@@ -47,10 +47,7 @@ public final class PasswordHasher {
         this(COST);
     }
 
-    /**
-     * Creates new hashes with this bcrypt cost. Tests use the minimum of 4, which is 64 times
-     * faster.
-     */
+    /** Creates new hashes with this bcrypt cost. Embedded nodes of tests use the minimum of 4. */
     public PasswordHasher(int cost) {
         this.cost = cost;
     }

@@ -16,9 +16,7 @@ import org.junit.platform.launcher.TestIdentifier;
 final class LoadLimit implements TestExecutionListener {
     private static final double BUSY = 0.85;
 
-    /**
-     * The pause between two readings of the load. The class that started last uses the CPU by then.
-     */
+    /** The pause between two readings of the load. */
     private static final Duration SAMPLE = Duration.ofSeconds(1);
 
     private final int classesWhenBusy;

@@ -87,7 +87,7 @@ public final class SuiteMain {
         }
     }
 
-    /** Starts the slow classes first, so that no core is idle at the end. */
+    /** Starts the slow classes first, so that they do not run alone at the end. */
     private static Comparator<String> slowestFirst() throws IOException {
         List<String> fastestFirst =
                 Files.readAllLines(Path.of(System.getProperty("tests.slow"))).reversed();
