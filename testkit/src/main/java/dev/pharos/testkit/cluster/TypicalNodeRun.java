@@ -74,6 +74,7 @@ final class TypicalNodeRun {
         command.addAll(List.of("start", "--port=" + (port + node), "--data=" + data(node)));
         command.addAll(List.of("-m", "cluster", "-c", address(0) + "," + address(1)));
         command.add("--set=pharos.registry.allowed-networks=" + AllowedNetworks.LOOPBACK);
+        command.add("--set=pharos.webhooks.allowed-networks=" + AllowedNetworks.LOOPBACK);
         command.addAll(List.of(NacosDatabase.clusterFlags(database)));
         Process process =
                 new ProcessBuilder(command)
@@ -89,7 +90,6 @@ final class TypicalNodeRun {
             Awaitility.await("nodes that record the class cache")
                     .ignoreException(UncheckedIOException.class)
                     .failFast("a node has ended", () -> !nodes.stream().allMatch(Process::isAlive))
-                    .atMost(TIMEOUT)
                     .untilAsserted(() -> curl.assertInClusterOf(2));
         }
     }

@@ -33,16 +33,14 @@ final class ExitCodesTest {
             assertThat(output.readLine()).startsWith("administrator: user nacos, password ");
 
             Process second = start("--port", "0");
-            assertThat(second.waitFor(1, TimeUnit.MINUTES)).isTrue();
-            assertThat(second.exitValue()).isEqualTo(1);
+            assertThat(exitCode(second)).isEqualTo(1);
             assertThat(text(second.errorReader()))
                     .startsWith("pharos: another node is already running on the data folder ")
                     .contains("pid " + node.pid() + ", http 127.0.0.1:");
 
             node.toHandle()
                     .destroy(); // SIGTERM; unlike Process.destroy this keeps its output readable
-            assertThat(node.waitFor(1, TimeUnit.MINUTES)).isTrue();
-            assertThat(node.exitValue()).isZero();
+            assertThat(exitCode(node)).isZero();
             assertThat(output.lines()).containsExactly("stopped");
         } finally {
             node.destroyForcibly();
@@ -69,8 +67,7 @@ final class ExitCodesTest {
     void invalidSettingPrintsOneLineAndExitsWithOne() throws Exception {
         Process node = start("--port", "70000");
 
-        assertThat(node.waitFor(1, TimeUnit.MINUTES)).isTrue();
-        assertThat(node.exitValue()).isEqualTo(1);
+        assertThat(exitCode(node)).isEqualTo(1);
         assertThat(text(node.errorReader()))
                 .isEqualTo(
                         "pharos: server.port: 70000 (expected: a whole number, 0..65535; set on the"
@@ -81,8 +78,7 @@ final class ExitCodesTest {
     void memoryLimitsAboveTheHeapPrintOneLineAndExitWithOne() throws Exception {
         Process node = start("--port", "0", "--set", "pharos.registry.memory-max=100MB");
 
-        assertThat(node.waitFor(1, TimeUnit.MINUTES)).isTrue();
-        assertThat(node.exitValue()).isEqualTo(1);
+        assertThat(exitCode(node)).isEqualTo(1);
         assertThat(text(node.errorReader()))
                 .startsWith("pharos: pharos.registry.memory-max + pharos.config.memory-max + ")
                 .contains("MB together (expected: at most 80 % of the heap, which is ")
@@ -94,8 +90,7 @@ final class ExitCodesTest {
         Path inTheWay = Files.createFile(data.resolve("raft"));
         Process node = start("--port", "0");
 
-        assertThat(node.waitFor(1, TimeUnit.MINUTES)).isTrue();
-        assertThat(node.exitValue()).isEqualTo(1);
+        assertThat(exitCode(node)).isEqualTo(1);
         assertThat(text(node.errorReader()))
                 .isEqualTo(
                         "pharos: "
@@ -108,13 +103,17 @@ final class ExitCodesTest {
     void unknownFlagPrintsOneLineAndExitsWithTwo() throws Exception {
         Process node = start("--prot", "1");
 
-        assertThat(node.waitFor(1, TimeUnit.MINUTES)).isTrue();
-        assertThat(node.exitValue()).isEqualTo(2);
+        assertThat(exitCode(node)).isEqualTo(2);
         assertThat(text(node.errorReader())).isEqualTo("pharos: unknown flag: --prot (see --help)");
     }
 
     private Process start(String... flags) throws IOException {
         return builder(flags).start();
+    }
+
+    private static int exitCode(Process node) throws InterruptedException {
+        assertThat(node.waitFor(1, TimeUnit.MINUTES)).as("the node has ended").isTrue();
+        return node.exitValue();
     }
 
     private ProcessBuilder builder(String... flags) {
@@ -124,6 +123,7 @@ final class ExitCodesTest {
         command.addAll(List.of(Main.class.getName(), "start", "--data", data.toString()));
         command.addAll(List.of("--set", "server.address=127.0.0.1"));
         command.add("--set=" + SettingKeys.ALLOWED_NETWORKS + "=" + AllowedNetworks.LOOPBACK);
+        command.add("--set=pharos.webhooks.allowed-networks=" + AllowedNetworks.LOOPBACK);
         command.addAll(List.of(flags));
         return new ProcessBuilder(command).directory(data.toFile());
     }

@@ -1,5 +1,6 @@
 package dev.pharos.testkit.model;
 
+import dev.pharos.server.fixtures.ForwardingRuntime;
 import dev.pharos.server.spi.NodeRuntime;
 import java.time.Duration;
 import java.util.List;
@@ -7,17 +8,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.random.RandomGenerator;
 
 /**
  * Runtime whose periodic work, such as the scan for changes in the tables, runs when the test says
  * so.
  */
-final class HurriedRuntime implements NodeRuntime {
+final class HurriedRuntime extends ForwardingRuntime {
     private static final Duration PERIOD_MIN = Duration.ofSeconds(1);
     private static final Duration PERIOD_MAX = Duration.ofSeconds(30);
-
-    private final NodeRuntime system;
 
     /** Periodic tasks, with the seconds that each has to wait. */
     private final Map<Timed, Long> waiting = new ConcurrentHashMap<>();
@@ -35,7 +33,7 @@ final class HurriedRuntime implements NodeRuntime {
     private record Timed(Runnable task, long number) {}
 
     HurriedRuntime(NodeRuntime system) {
-        this.system = system;
+        super(system);
     }
 
     /** Runs the periodic tasks of the next seconds at once, on this thread. */
@@ -54,7 +52,7 @@ final class HurriedRuntime implements NodeRuntime {
     public Timer after(Duration delay, Executor executor, Runnable task) {
         return executor.equals(tasks) && isPeriod(delay)
                 ? hold(delay, task)
-                : system.after(delay, executor, task);
+                : super.after(delay, executor, task);
     }
 
     /**
@@ -88,7 +86,7 @@ final class HurriedRuntime implements NodeRuntime {
             isChecking.set(false);
             task.run();
         } else {
-            system.tasks().execute(task);
+            super.tasks().execute(task);
         }
     }
 
@@ -100,31 +98,6 @@ final class HurriedRuntime implements NodeRuntime {
         Timed timed = new Timed(task, count.incrementAndGet());
         waiting.put(timed, delay.toSeconds());
         return () -> waiting.remove(timed);
-    }
-
-    @Override
-    public long millis() {
-        return system.millis();
-    }
-
-    @Override
-    public long nanos() {
-        return system.nanos();
-    }
-
-    @Override
-    public long awakeNanos() {
-        return system.awakeNanos();
-    }
-
-    @Override
-    public RandomGenerator random() {
-        return system.random();
-    }
-
-    @Override
-    public Executor loop(String name) {
-        return system.loop(name);
     }
 
     @Override

@@ -1,23 +1,31 @@
 package dev.pharos.server.state;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.fixtures.ForwardingRuntime;
 import dev.pharos.server.fixtures.RecordingPushChannel;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.runtime.SystemRuntime;
-import dev.pharos.server.spi.NodeRuntime;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.random.RandomGenerator;
 
 /** The real runtime, whose loops a test can suspend, and whose clock it can advance. */
-public final class PausableRuntime implements NodeRuntime, AutoCloseable {
-    private final SystemRuntime real = new SystemRuntime((_, failure) -> failure.printStackTrace());
+public final class PausableRuntime extends ForwardingRuntime implements AutoCloseable {
+    private final SystemRuntime real;
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicLong leaptNanos = new AtomicLong();
     private volatile CountDownLatch gate = new CountDownLatch(0);
+
+    public PausableRuntime() {
+        this(new SystemRuntime((_, failure) -> failure.printStackTrace()));
+    }
+
+    private PausableRuntime(SystemRuntime real) {
+        super(real);
+        this.real = real;
+    }
 
     /**
      * Blocks all threads that submit tasks to a loop, as a state machine does when it publishes.
@@ -76,28 +84,13 @@ public final class PausableRuntime implements NodeRuntime, AutoCloseable {
     }
 
     @Override
-    public long millis() {
-        return real.millis();
+    public long awakeNanos() {
+        return nanos();
     }
 
     @Override
     public long nanos() {
         return real.nanos() + leaptNanos.get();
-    }
-
-    @Override
-    public RandomGenerator random() {
-        return real.random();
-    }
-
-    @Override
-    public Executor tasks() {
-        return real.tasks();
-    }
-
-    @Override
-    public Timer after(Duration delay, Executor executor, Runnable task) {
-        return real.after(delay, executor, task);
     }
 
     @Override

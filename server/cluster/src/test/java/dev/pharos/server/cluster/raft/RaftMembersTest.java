@@ -255,7 +255,9 @@ final class RaftMembersTest {
             answer(leader.log().append(remove("n" + i + "x".repeat(1000))));
         }
         String snapshots = folder.resolve("node" + away + "/snapshots").toString();
-        assumeThat(run("mount", "-t", "tmpfs", "-o", "size=64k", "tmpfs", snapshots)).isZero();
+        assumeThat(run("mount", "-t", "tmpfs", "-o", "size=64k", "tmpfs", snapshots))
+                .as("the right to mount a file system")
+                .isZero();
         Logger logger = (Logger) LoggerFactory.getLogger("dev.pharos.raft");
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
