@@ -82,8 +82,6 @@ case $tier in
         : "${suites:=$MODULES $PARTS}"
         profile=-Pall REPEAT_FLAGS=" --all$REPEAT_FLAGS" TAGS='!pending' at_once=1
         [ "$tier" = all ] || TAGS="$TAGS & all"
-        # Some waits of the long tests span a fault that lasts more than a minute.
-        set -- -Dtests.wait=300 "$@"
         # Runs fewer classes at once, because many long tests begin quietly and later use all cores.
         pool=junit.jupiter.execution.parallel.config.fixed
         set -- -Dtests.long=true -XX:TieredStopAtLevel=4 "-D$pool.parallelism=5" "-D$pool.max-pool-size=5" "$@"

@@ -43,7 +43,7 @@ export async function openPage(browser: Browser, locale = 'en-US'): Promise<[Pag
     reducedMotion: 'reduce',
   });
   // Playwright's 30 s are too short for a page that starts beside other tests.
-  context.setDefaultTimeout(120_000);
+  context.setDefaultTimeout(60_000);
   const page = await context.newPage();
   const problems: string[] = [];
   page.on('pageerror', (error) => problems.push(error.message));

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { nodes, openBrowser, openPage, screenshot } from './browser';
 import { answer, append, button } from './shared';
 
-const WAIT = { timeout: 120_000, interval: 100 };
+const WAIT = { timeout: 60_000, interval: 100 };
 
 let browser: Browser;
 

@@ -7,7 +7,7 @@ import { nodes, openBrowser, openPage, screenshotFailure } from './browser';
 export const PASSWORD = 'first-password';
 
 /** For what arrives by itself; a busy machine may take long. */
-export const WAIT = { timeout: 120_000, interval: 100 };
+export const WAIT = { timeout: 60_000, interval: 100 };
 
 export const url = nodes()[0]?.url ?? '';
 

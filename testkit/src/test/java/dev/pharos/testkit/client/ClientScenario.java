@@ -34,7 +34,7 @@ final class ClientScenario implements AutoCloseable {
      * by a periodic check. A client whose requests have failed several times waits up to 60 s
      * before the next one.
      */
-    static final Duration EXPIRED = Duration.ofMinutes(5);
+    static final Duration EXPIRED = Duration.ofMinutes(2);
 
     /** Sets the time until an instance is removed, so that it is seen as unhealthy before. */
     private static final String REMOVAL = "preserved.ip.delete.timeout";

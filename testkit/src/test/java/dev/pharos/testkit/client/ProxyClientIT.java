@@ -24,7 +24,7 @@ final class ProxyClientIT {
     private static final String CONFIG = "behind.properties";
 
     /** HTTP clients that have lost their node may take 60 s before they ask again. */
-    private static final Duration SOON = Duration.ofMinutes(5);
+    private static final Duration SOON = Duration.ofMinutes(2);
 
     @Test
     void servesClientsWhileEachNodeIsReplaced() throws IOException {

@@ -29,7 +29,7 @@ final class RedirectClientIT {
     private static final Path FOLDER = Path.of("target", "clients", "redirect");
     private static final Pattern ID = Pattern.compile("\"connectionId\":\"([^\"]+)\"");
     private static final String CONFIG = "redirect";
-    private static final Duration SOON = Duration.ofMinutes(5);
+    private static final Duration SOON = Duration.ofMinutes(1);
 
     /** Longer than clients take to give up a server. */
     private static final Duration STEADY = Duration.ofSeconds(10);
@@ -51,10 +51,9 @@ final class RedirectClientIT {
                 client.open();
                 client.call("register", "service", "stays", "ip", "20.18.7.1", "port", "8080");
                 client.call("listen", "dataId", CONFIG);
-                await().atMost(SOON).until(() -> connections(curl).size(), seen -> seen == 2);
+                await().until(() -> connections(curl).size(), seen -> seen == 2);
                 Set<String> before = connections(curl);
                 await().during(STEADY)
-                        .atMost(SOON)
                         .untilAsserted(() -> assertThat(connections(curl)).isEqualTo(before));
                 assertThat(curl.instances("stays")).contains("20.18.7.1");
 
@@ -84,12 +83,10 @@ final class RedirectClientIT {
                 client.expectContent(CONFIG, "one", SOON);
                 if (connections(follower).isEmpty()) {
                     move(cut, followers.getLast());
-                    await().atMost(SOON)
-                            .until(() -> connections(follower), seen -> !seen.isEmpty());
+                    await().until(() -> connections(follower), seen -> !seen.isEmpty());
                 }
                 // An election on a busy machine may have moved the lead since the start.
-                await().atMost(SOON)
-                        .until(
+                await().until(
                                 () -> {
                                     if (cluster.awaitLeader() != leader) {
                                         transferLead(follower, leader);
@@ -100,14 +97,13 @@ final class RedirectClientIT {
                 int leading = cluster.nodes().indexOf(leader);
                 network.cut(behind, leading);
                 network.cut(leading, behind);
-                await().atMost(SOON).until(() -> !cut.takesPart());
+                await().until(() -> !cut.takesPart());
                 leader.curl().publishUntilAccepted("DEFAULT_GROUP", CONFIG, "two");
                 client.expectContent(CONFIG, "two", SOON);
 
                 move(follower, followers.getFirst());
-                await().atMost(SOON).until(() -> connections(cut), seen -> !seen.isEmpty());
-                await().atMost(SOON)
-                        .until(
+                await().until(() -> connections(cut), seen -> !seen.isEmpty());
+                await().until(
                                 () -> {
                                     if (cut.takesPart()) { // an election on a busy machine has
                                         // ended the test's fault

@@ -31,7 +31,7 @@ final class ThreeNodesClientIT {
     private static final String LEFT_A_LIVING_NODE = "isRunning:true,isAbandon=true";
 
     /** HTTP clients that have lost their node may take 60 s before they use another one. */
-    private static final Duration AFTER_A_KILL = Duration.ofMinutes(5);
+    private static final Duration AFTER_A_KILL = Duration.ofMinutes(2);
 
     private static final String SUBSCRIBER = "20.18.7.1";
     private static final Path FOLDER = Path.of("target", "clients", "three");

@@ -37,7 +37,7 @@ final class CutClientsFaultIT {
     private static final String KEEP_INSTANCES = "--set=pharos.registry.failover-grace=10m";
 
     /** {@code EphemeralSim} tests that 10 s are enough where nothing else runs. */
-    private static final Duration ONE_VIEW = Duration.ofMinutes(5);
+    private static final Duration ONE_VIEW = Duration.ofMinutes(1);
 
     private static final int SIZE = 3;
     private static final List<Cut> CUTS = List.of(Cut.OUT, Cut.IN, Cut.BOTH);

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Databases that a Nacos has used before. */
 final class TakenOverTablesTest {
     private static final Author FAR = new Author("ann", "2001:db8:1111:2222:3333:4444:5555:6666");
-    private static final Duration BUSY_START_MAX = Duration.ofMinutes(5);
+    private static final Duration BUSY_START_MAX = Duration.ofMinutes(1);
     private static MariaDb server;
 
     @BeforeAll

@@ -38,7 +38,7 @@ final class BrokenNodeFaultIT {
 
             debugger.throwThere("java.lang.InternalError");
 
-            assertThat(node.exit().get(5, TimeUnit.MINUTES)).isEqualTo(70);
+            assertThat(node.exit().get(1, TimeUnit.MINUTES)).isEqualTo(70);
             assertThat(answer.handle((reply, _) -> reply == null ? 0 : reply.statusCode()).get())
                     .as("a command that was not applied is not acknowledged")
                     .isNotEqualTo(200);

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 @Tag("all")
 final class DoctorFaultIT {
     private static final Path HOME = Path.of("target", "doctor").toAbsolutePath();
-    private static final Duration LONG = Duration.ofMinutes(3);
 
     @Test
     void findsTheTroubleOfAStandaloneNodesDisk() throws Exception {
@@ -46,15 +45,13 @@ final class DoctorFaultIT {
             awaitNone(node);
 
             try (FaultyDisk _ = FaultyDisk.slow(node, Duration.ofMillis(500))) {
-                await().atMost(LONG)
-                        .untilAsserted(
+                await().untilAsserted(
                                 () -> {
                                     assertThat(acceptsWrite(node)).isTrue();
                                     assertThat(health(node)).contains("disk-slow");
                                 });
             }
-            await().atMost(LONG)
-                    .untilAsserted(
+            await().untilAsserted(
                             () -> {
                                 assertThat(acceptsWrite(node)).isTrue();
                                 assertThat(health(node)).doesNotContain("disk-slow");
@@ -95,8 +92,7 @@ final class DoctorFaultIT {
                 awaitFinding(node, "the clock of " + early.address());
             }
             NodeProcess first = cluster.nodes().getFirst();
-            await().atMost(LONG)
-                    .pollInterval(Duration.ofSeconds(2))
+            await().pollInterval(Duration.ofSeconds(2))
                     .until(
                             () -> {
                                 cluster.awaitLeader()
@@ -163,8 +159,7 @@ final class DoctorFaultIT {
             NodeProcess founder = others.getFirst();
             awaitFinding(founder, "--without " + last.address() + "`");
             runCommands(doctor(founder).text(), founder);
-            await().atMost(LONG)
-                    .untilAsserted(
+            await().untilAsserted(
                             () -> {
                                 assertThat(acceptsWrite(founder)).isTrue();
                                 assertThat(health(founder)).doesNotContain("not-founded");
@@ -209,12 +204,11 @@ final class DoctorFaultIT {
     }
 
     private static void awaitFinding(NodeProcess node, String text) {
-        await().atMost(LONG).untilAsserted(() -> assertThat(health(node)).contains(text));
+        await().untilAsserted(() -> assertThat(health(node)).contains(text));
     }
 
     private static void awaitNone(NodeProcess node) {
-        await().atMost(LONG)
-                .untilAsserted(() -> assertThat(health(node)).isEqualTo("{\"status\":\"UP\"}"));
+        await().untilAsserted(() -> assertThat(health(node)).isEqualTo("{\"status\":\"UP\"}"));
     }
 
     private static String health(NodeProcess node) {

@@ -89,7 +89,7 @@ final class TlsNodeTest {
                                 .client()
                                 .getSocketFactory()
                                 .createSocket("127.0.0.1", node.httpPort())) {
-            socket.setSoTimeout((int) TimeUnit.MINUTES.toMillis(3));
+            socket.setSoTimeout((int) TimeUnit.MINUTES.toMillis(1));
             String both = one + "\r\n" + one + "Connection: close\r\n\r\n";
             socket.getOutputStream().write(both.getBytes(StandardCharsets.US_ASCII));
             InputStream in = socket.getInputStream();
@@ -288,7 +288,7 @@ final class TlsNodeTest {
     private static HttpResponse<String> get(HttpClient client, URI uri)
             throws IOException, InterruptedException {
         return client.send(
-                HttpRequest.newBuilder(uri).timeout(Duration.ofMinutes(3)).build(),
+                HttpRequest.newBuilder(uri).timeout(Duration.ofMinutes(1)).build(),
                 HttpResponse.BodyHandlers.ofString());
     }
 }

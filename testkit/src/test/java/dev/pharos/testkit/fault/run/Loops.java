@@ -35,7 +35,7 @@ final class Loops implements AutoCloseable {
 
     /** Lets time pass, as a fault does. */
     static void pass(Duration time) {
-        await().pollDelay(time).atMost(time.plusMinutes(5)).until(() -> true);
+        await().pollDelay(time).atMost(time.plusMinutes(1)).until(() -> true);
     }
 
     /** Returns the faults that remain when there are none any more, or the time is over. */
