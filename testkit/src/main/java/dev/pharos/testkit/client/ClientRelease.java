@@ -56,6 +56,10 @@ public enum ClientRelease {
                                     release ->
                                             new AotCache(
                                                     release.name(),
+                                                    () ->
+                                                            List.of(
+                                                                    release.driver(),
+                                                                    release.libraries()),
                                                     new TypicalClientRun(release))));
 
     private final String client;
@@ -212,9 +216,16 @@ public enum ClientRelease {
         return List.of(interpreter, compiled, sdk().file("driver.py"), kind);
     }
 
+    private Path driver() {
+        return libraries().resolveSibling(Path.of(file).getName(0) + "-0.jar");
+    }
+
+    private Path libraries() {
+        return ClientWorkspace.clients().resolve(file).resolveSibling("target/lib");
+    }
+
     private List<String> java(Path home, List<String> flags) {
-        Path target = ClientWorkspace.clients().resolve(file).resolveSibling("target");
-        Path driver = target.resolve(Path.of(file).getName(0) + "-0.jar");
+        Path driver = driver();
         if (!Files.exists(driver)) {
             throw new IllegalStateException(
                     "no driver "
@@ -231,7 +242,7 @@ public enum ClientRelease {
         command.add("-Dcom.alibaba.nacos.client.naming.local.ip=127.0.0.1"); // receives UDP pushes
         command.add("-Dorg.slf4j.simpleLogger.showDateTime=true");
         command.add("-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS");
-        command.addAll(List.of("-cp", driver + ":" + target.resolve("lib") + "/*", MAIN));
+        command.addAll(List.of("-cp", driver + ":" + libraries() + "/*", MAIN));
         return command;
     }
 }

@@ -29,7 +29,8 @@ import org.awaitility.core.ConditionTimeoutException;
 public final class NodeProcess implements TestNode {
     static final String HEAP = "256m";
 
-    static final AotCache CLASSES = new AotCache("node", TypicalNodeRun::record);
+    static final AotCache CLASSES =
+            new AotCache("node", () -> ServerBuild.current().entries(), TypicalNodeRun::record);
 
     /** Eight nodes that start at once on two busy cores have taken more than 30 s. */
     private static final Duration READY = Duration.ofMinutes(1);

@@ -1,7 +1,9 @@
 package dev.pharos.testkit.cluster;
 
 import java.io.File;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,5 +32,10 @@ public record ServerBuild(String classpath, String main, boolean limitsNetworks)
                         .filter(entry -> !OF_TESTS.matcher(entry).find())
                         .collect(Collectors.joining(File.pathSeparator)),
                 "dev.pharos.server.bootstrap.Main");
+    }
+
+    /** Returns the jars and folders of the classpath. */
+    List<Path> entries() {
+        return Arrays.stream(classpath.split(File.pathSeparator)).map(Path::of).toList();
     }
 }

@@ -7,13 +7,12 @@ import dev.pharos.testkit.database.NacosDatabase;
 import dev.pharos.testkit.machine.AotCache;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.machine.JvmFlags;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -42,8 +41,8 @@ final class TypicalNodeRun {
      * database or a node does not start or answer.
      */
     static void record(Path folder, List<String> flags) throws IOException {
-        String[] entries = ServerBuild.current().classpath().split(File.pathSeparator, -1);
-        if (!Arrays.stream(entries).allMatch(entry -> entry.endsWith(".jar"))) {
+
+        if (!ServerBuild.current().entries().stream().allMatch(Files::isRegularFile)) {
             throw new IOException("the JVM cannot record folders of classes, as editors use them");
         }
         new TypicalNodeRun(folder).run(flags);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ public final class AotCache {
     private static final String QUIET = "-Xlog:aot*=off,cds*=off";
 
     private final Path folder;
+    private final Supplier<List<Path>> inputs;
     private final Recording recording;
     private @Nullable List<String> flags;
 
@@ -26,9 +28,14 @@ public final class AotCache {
         void run(Path folder, List<String> flags) throws Exception;
     }
 
-    /** Describes a cache; that of an earlier test run may be of another build, and is not used. */
-    public AotCache(String name, Recording recording) {
+    /**
+     * Describes a cache.
+     *
+     * @param inputs the jars of the program. Later test runs use the cache until a jar changes.
+     */
+    public AotCache(String name, Supplier<List<Path>> inputs, Recording recording) {
         this.folder = Path.of("target", "class-caches", name).toAbsolutePath();
+        this.inputs = inputs;
         this.recording = recording;
     }
 
@@ -36,7 +43,7 @@ public final class AotCache {
     public synchronized List<String> flags() {
         if (flags == null) {
             try {
-                flags = List.of(QUIET, "-XX:AOTCache=" + record());
+                flags = List.of(QUIET, "-XX:AOTCache=" + cache());
             } catch (Exception | AssertionError failure) {
                 // Only slower: tests that need no database also run on a machine without one.
                 System.err.println("no class cache in " + folder + ": " + failure);
@@ -46,14 +53,25 @@ public final class AotCache {
         return flags;
     }
 
-    private Path record() throws Exception {
-        Path cache = Folders.emptied(folder).resolve("classes.aot");
+    private Path cache() throws Exception {
+        Path cache = folder.resolve("classes.aot");
+        // The JVM accepts a cache only for jars with the recorded sizes and times.
+        var key = new StringBuilder(JvmFlags.shortLived());
+        for (Path jar : inputs.get()) {
+            key.append(
+                    "%n%s %d %d"
+                            .formatted(jar, jar.toFile().length(), jar.toFile().lastModified()));
+        }
+        CacheFolder.update(folder, key.toString(), () -> record(cache));
+        return cache;
+    }
+
+    private void record(Path cache) throws Exception {
         // With profiles of methods, each JVM would compile them at its start.
         recording.run(
                 folder, List.of(QUIET, "-XX:AOTCacheOutput=" + cache, "-XX:-AOTRecordTraining"));
         if (!Files.exists(cache)) {
             throw new IOException("the JVM has written none");
         }
-        return cache;
     }
 }

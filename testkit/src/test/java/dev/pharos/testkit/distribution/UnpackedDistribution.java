@@ -3,7 +3,6 @@ package dev.pharos.testkit.distribution;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.spi.AllowedNetworks;
-import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.machine.JvmFlags;
 import dev.pharos.testkit.repository.Repository;
 import java.io.IOException;
@@ -14,12 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** An unpacked distribution, and calls of its scripts. */
 record UnpackedDistribution(Path folder) {
-    private static final int TIMEOUT_SECONDS = 600;
-    private static @Nullable Path nodeCache;
+    static final int TIMEOUT_SECONDS = 600;
 
     /** Exit status of a script, and its output on both streams. */
     record ProcessResult(int status, String text) {
@@ -31,45 +28,17 @@ record UnpackedDistribution(Path folder) {
 
     /**
      * Unpacks the distribution that the build has made into a folder, and deletes its earlier
-     * content. Adds the class cache of a node, as {@code ./pharos package} does.
+     * content. Adds the class caches, as {@code ./pharos package} does.
      */
     static UnpackedDistribution into(Path folder) throws IOException, InterruptedException {
         UnpackedDistribution home = withoutCache(folder);
-        Path cache = nodeCache();
-        Files.createLink(home.folder.resolve("lib").resolve(cache.getFileName()), cache);
+        for (Path cache : DistributionCaches.files()) {
+            Files.createLink(home.folder.resolve("lib").resolve(cache.getFileName()), cache);
+        }
         return home;
     }
 
-    /** Returns the class cache, which the first call creates. */
-    private static synchronized Path nodeCache() throws IOException, InterruptedException {
-        if (nodeCache == null) {
-            UnpackedDistribution home =
-                    withoutCache(
-                            Path.of("target", "class-caches", "distribution").toAbsolutePath());
-            int port = FreePorts.forNode();
-            Files.writeString(
-                    home.folder.resolve("conf/application.properties"), "server.port=" + port);
-            Files.writeString(home.folder.resolve("conf/cluster.conf"), "127.0.0.1:" + port);
-            ProcessResult started = home.script(Map.of("MAKE_ARCHIVE", "yes"), "startup.sh");
-            // The JVM writes the cache while it stops, which may take longer than shutdown.sh
-            // waits.
-            if (started.status() == 0) {
-                ProcessHandle node = ProcessHandle.of(pid(home.folder)).orElseThrow();
-                node.destroy();
-                node.onExit().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
-            }
-            try (Stream<Path> files = Files.list(home.folder.resolve("lib"))) {
-                nodeCache =
-                        files.filter(file -> file.toString().endsWith(".aot"))
-                                .findFirst()
-                                .orElseThrow(
-                                        () -> new IOException("no class cache: " + started.text()));
-            }
-        }
-        return nodeCache;
-    }
-
-    /** Like {@link #into}, without the class cache. */
+    /** Like {@link #into}, without the class caches. */
     static UnpackedDistribution withoutCache(Path folder) throws IOException, InterruptedException {
         delete(folder);
         Files.createDirectories(folder);
