@@ -28,5 +28,5 @@ export default defineConfig(
       '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
     },
   },
-  { files: ['tests/provider.js', 'eslint.config.js'], extends: [ts.configs.disableTypeChecked] },
+  { files: ['tests/provider.js', 'check.js', 'eslint.config.js'], extends: [ts.configs.disableTypeChecked] },
 );
