@@ -1,6 +1,7 @@
 package dev.pharos.testkit.cluster;
 
 import dev.pharos.server.api.grpc.SampleConnection;
+import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.database.NacosDatabase;
@@ -123,6 +124,17 @@ final class TypicalNodeRun {
             }
             curl.send("GET", "/v1/ns/instance/list", "serviceName", "s");
             curl.send("GET", "/v1/ns/raft/state");
+            curl.send("GET", "/v1/cs/history", "search", "accurate", "dataId", "e", "group", "g");
+            String token = DataFolder.operatorToken(data(node)).orElse("");
+            for (String path :
+                    List.of(
+                            "/actuator/health",
+                            "/actuator/prometheus",
+                            "/v1/core/cluster/nodes",
+                            "/v3/admin/ops/audit",
+                            "/v3/admin/ops/webhook")) {
+                curl.send("GET", path, "accessToken", token);
+            }
         }
     }
 
