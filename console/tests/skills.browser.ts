@@ -74,4 +74,13 @@ test('edits a prompt as a new version, and moves a label back', async () => {
   await page.getByTitle('latest (0.0.2)').last().click();
   await answer(page, 'Save');
   await expect.poll(served, WAIT).toContain('first');
+
+  await dialog(page).waitFor({ state: 'hidden' });
+  await button(page, 'Take offline').click();
+  await answer(page, 'Take offline');
+  await dialog(page).waitFor({ state: 'hidden' });
+  await button(page, 'Delete this version').click();
+  await answer(page, 'Delete');
+  await page.locator('.offer').getByText('0.0.1', { exact: true }).waitFor({ state: 'hidden' });
+  expect(await served()).toContain('second');
 });

@@ -105,8 +105,13 @@ export const moveLabel = (key: AssetKey, label: string, version: string): Promis
 export const setScope = (key: AssetKey, scope: Schema<'SkillMeta'>['scope']): Promise<unknown> =>
   call('PUT', `${SKILLS}/scope`, { form: { ...skill(key), scope } });
 
-/** Deletes the draft, or with an empty `part` all versions. */
-export const deleteAsset = (key: AssetKey, part: '/draft' | ''): Promise<unknown> =>
+export const deleteAsset = (key: AssetKey): Promise<unknown> =>
   key.kind === 'skills'
-    ? call('DELETE', `${SKILLS}${part}`, { query: skill(key) })
-    : call('DELETE', `${PROMPTS}${part}`, { query: prompt(key) });
+    ? call('DELETE', SKILLS, { query: skill(key) })
+    : call('DELETE', PROMPTS, { query: prompt(key) });
+
+/** Deletes the draft or an offline version. */
+export const deleteAssetVersion = (key: AssetKey, version: string): Promise<unknown> =>
+  key.kind === 'skills'
+    ? call('DELETE', `${SKILLS}/version`, { query: { ...skill(key), version } })
+    : call('DELETE', `${PROMPTS}/version`, { query: { ...prompt(key), version } });

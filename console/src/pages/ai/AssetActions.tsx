@@ -3,6 +3,7 @@ import { useState } from 'react';
 import {
   changeStatus,
   deleteAsset,
+  deleteAssetVersion,
   moveLabel,
   readPrompt,
   setScope,
@@ -69,13 +70,13 @@ export function AssetActions({ place, asset, shown: { version, status } }: Props
       done: 'Saved',
       change: () => setScope(place, 'PUBLIC'),
     });
-  const remove = (part: '/draft' | '') =>
+  const remove = (only?: string) =>
     confirm({
-      title: t(part ? 'Delete version {version} of {name}?' : 'Delete {name} with all its versions?', names),
-      effect: part ? '' : t('Clients that synchronize it may delete their copies.'),
+      title: t(only ? 'Delete version {version} of {name}?' : 'Delete {name} with all its versions?', names),
+      effect: only ? '' : t('Clients that synchronize it may delete their copies.'),
       button: 'Delete',
       done: 'Deleted',
-      change: () => deleteAsset(place, part),
+      change: () => (only ? deleteAssetVersion(place, only) : deleteAsset(place)),
     });
   const save = (change: () => Promise<unknown>) => () => void run(change, 'Saved');
 
@@ -104,12 +105,12 @@ export function AssetActions({ place, asset, shown: { version, status } }: Props
           {isPublic ? t('Make private') : t('Make public')}
         </Button>
       )}
-      {status === 'draft' && (
-        <Button danger onClick={() => remove('/draft')}>
+      {status !== 'online' && (
+        <Button danger onClick={() => remove(version)}>
           {t('Delete this version')}
         </Button>
       )}
-      <Button danger onClick={() => remove('')}>
+      <Button danger onClick={() => remove()}>
         {t('Delete all versions')}
       </Button>
       {base && (

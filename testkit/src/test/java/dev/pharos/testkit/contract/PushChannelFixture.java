@@ -147,7 +147,7 @@ final class PushChannelFixture implements AutoCloseable {
                         new ConfigEditor(
                                 runtime,
                                 configWriter,
-                                new EditRules(configValidator, configStateMachine),
+                                new EditRules(configValidator, configStateMachine, List.of()),
                                 new LevelGate(MemberLevels.ALONE, state)),
                         dispatcher);
         InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);

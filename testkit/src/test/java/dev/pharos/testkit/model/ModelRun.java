@@ -168,6 +168,10 @@ final class ModelRun {
                         new Step(6, false, () -> features.removeBesideGray(node)),
                         new Step(6, false, features::changeAgent),
                         new Step(
+                                8,
+                                false,
+                                () -> new AssetSteps(api, choose, database).copy(this::restart)),
+                        new Step(
                                 3,
                                 false,
                                 () -> new LinkSteps(api, other, model, choose).copy(node)),

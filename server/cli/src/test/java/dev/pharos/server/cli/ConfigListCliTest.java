@@ -46,4 +46,27 @@ final class ConfigListCliTest {
             assertThat(at.as("ann", "config list").out()).doesNotContain("removed");
         }
     }
+
+    @Test
+    void treatsASkillAsOneThing(@TempDir Path folder) throws Exception {
+        try (CliNode at = new CliNode(folder)) {
+            String files = "skill_enc.706466__enc.7631";
+            at.publish("", "g", "plain", "text");
+            at.publish("", files, "SKILL.md", "text");
+            at.publish(
+                    "",
+                    "skill_pdf",
+                    "skill_index.json",
+                    "{\"labels\":{},\"versions\":{\"v1\":[\"SKILL.md\"]}}");
+
+            CliNode.Result list = at.as("admin", "config list").exits(0);
+            assertThat(list.out()).contains("plain").doesNotContain("SKILL.md");
+            assertThat(list.err()).containsOnlyOnce("skill pdf");
+            assertThat(at.as("admin", "config list --group skill*").out()).contains("SKILL.md");
+            assertThat(at.as("admin", "namespace list").out())
+                    .containsPattern("public +public +1 ");
+            assertThat(at.as("admin", "config remove SKILL.md --group " + files).exits(2).err())
+                    .contains("skill pdf needs");
+        }
+    }
 }

@@ -51,6 +51,12 @@ public record FeatureLevel(int number, Phrase features) {
     public static final FeatureLevel DATABASE_REVISIONS =
             new FeatureLevel(6, new Phrase("queries for the revision of the database"));
 
+    /**
+     * All files of a skill or a prompt can be encrypted. Lower levels would serve the cipher text.
+     */
+    public static final FeatureLevel CIPHER_ASSETS =
+            new FeatureLevel(6, new Phrase("skills and prompts named cipher-*"));
+
     /** The level of this release. */
     public static final FeatureLevel CURRENT = SHORT_LIVED_OVERRIDES;
 

@@ -14,6 +14,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -97,8 +98,8 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
                             REVIEW,
                             new Phrase("change requests"),
                             "cancel-publication number=" + number);
-            case ReplaceContents _ ->
-                    ofUpkeep(FeatureLevel.ENCRYPTION, new Phrase("encryption"), "replace-contents");
+            case ReplaceContents replace ->
+                    ofUpkeep(replace.level(), new Phrase("encryption"), "replace-contents");
             case PurgeHistory _ -> ofUpkeep(FIRST, new Phrase("the history"), "purge-history");
             case TrimHistory _ -> ofUpkeep(FIRST, new Phrase("the history"), "trim-history");
             case LimitCapacity limit ->
@@ -161,6 +162,9 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
         }
 
         private FeatureLevel level() {
+            if (key.isOfCipherAsset()) {
+                return FeatureLevel.CIPHER_ASSETS;
+            }
             if (expected.flatMap(Expected::metadataDigest).isPresent()) {
                 return FeatureLevel.METADATA_CONDITIONS;
             }
@@ -267,7 +271,7 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
             return steps.stream()
                     .map(step -> step.declaration().level())
                     .filter(one -> one.number() > REVIEW.number())
-                    .findAny()
+                    .max(Comparator.comparingInt(FeatureLevel::number))
                     .orElse(REVIEW);
         }
     }
@@ -284,7 +288,13 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
      * history. Clients still read the same text, so this does not count as a change of the
      * configurations.
      */
-    record ReplaceContents(Replacements replacements, long atMillis) implements ConfigCommand {}
+    record ReplaceContents(Replacements replacements, long atMillis) implements ConfigCommand {
+        private FeatureLevel level() {
+            return replacements.keys().stream().anyMatch(ConfigKey::isOfCipherAsset)
+                    ? FeatureLevel.CIPHER_ASSETS
+                    : FeatureLevel.ENCRYPTION;
+        }
+    }
 
     /**
      * Removes the history rows that are older than {@code beforeMillis}, and keeps at most the

@@ -2,6 +2,8 @@ package dev.pharos.core.config;
 
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import java.util.Optional;
 
 /**
  * The main version of a configuration, which Nacos calls the formal version. Readers get this
@@ -21,6 +23,14 @@ public record Configuration(
 
     public Configuration with(ConfigContent other) {
         return new Configuration(key, id, other, metadata, created, modified);
+    }
+
+    /**
+     * Returns whether this configuration is in the namespace. An empty value stands for all
+     * namespaces.
+     */
+    public boolean isIn(Optional<Namespace> namespace) {
+        return namespace.map(key.namespace()::equals).orElse(true);
     }
 
     /** Returns the memory that this version uses, in bytes. */

@@ -7,6 +7,13 @@ public record ConfigKey(Namespace namespace, String group, String dataId)
         implements Comparable<ConfigKey> {
     public static final String CIPHER = "cipher-";
 
+    /**
+     * The beginnings of the groups that store a skill or a prompt named {@code cipher-*}. The
+     * digits are that prefix in hexadecimal.
+     */
+    public static final List<String> CIPHER_GROUPS =
+            List.of("skill_" + CIPHER, "skill_enc.6369706865722d", "prompt__enc.6369706865722d");
+
     private static final int NAMED_MAX = 3;
 
     /** Returns a short text that lists the first few keys and says how many more there are. */
@@ -44,10 +51,20 @@ public record ConfigKey(Namespace namespace, String group, String dataId)
     }
 
     /**
-     * Returns whether the data id starts with {@code cipher-}, which marks the content as secret.
-     * Nacos 2.5.1 uses the same prefix.
+     * Returns whether the content is secret. As in Nacos 2.5.1, the prefix {@code cipher-} of a
+     * data id marks a secret.
      */
     public boolean isCipher() {
-        return dataId.startsWith(CIPHER);
+        return dataId.startsWith(CIPHER) || isOfCipherAsset();
+    }
+
+    /** Returns whether the group belongs to a skill or a prompt named {@code cipher-*}. */
+    public boolean isOfCipherAsset() {
+        for (int i = 0; i < CIPHER_GROUPS.size(); i++) {
+            if (group.startsWith(CIPHER_GROUPS.get(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -81,6 +81,10 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
                         .at(paths(root + "/biz-tags"))
                         .takes(name, TAGS)
                         .blocking(this::replaceTags),
+                delete(USER, "Removes an offline version or the draft of a " + noun)
+                        .at(paths(root + "/version"))
+                        .takes(name, REQUIRED_VERSION)
+                        .blocking(r -> change(r, asset -> asset.without(r.get(REQUIRED_VERSION)))),
                 delete(USER, "Removes the draft of a " + noun)
                         .at(paths(root + "/draft"))
                         .takes(name)
@@ -106,8 +110,7 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
                     "version",
                     request.get(VERSION).get(),
                     new Phrase(
-                            "no version, because this request removes all versions; a single"
-                                    + " version can only be taken offline"));
+                            "no version, because this request removes all versions; to remove one version, add /version to the path"));
         }
         assets.remove(request.caller(), request.get(name));
         return Results.ok();

@@ -16,6 +16,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoint.Form;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
@@ -23,6 +24,7 @@ import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.ErrorRule;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.response.Results;
 import dev.pharos.server.api.response.UnsupportedPaths;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.asset.Asset;
@@ -47,7 +49,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Serves skills, with the API of Nacos 3.2 and 3.3. */
-public record SkillEndpoints(AssetService assets) implements Endpoints {
+public record SkillEndpoints(AssetService assets, SkillCache cache) implements Endpoints {
     private static final Param<AssetName> SKILL = AssetParams.name(Kind.SKILL, "skillName");
     private static final Param<AssetName> READ_SKILL = AssetParams.name(Kind.SKILL, "name");
     private static final Param<Predicate<String>> NAMES =
@@ -132,7 +134,8 @@ public record SkillEndpoints(AssetService assets) implements Endpoints {
                         get(USER, "Shows the files of any version of a skill")
                                 .at(paths("skills/version"))
                                 .takes(SKILL, SELECTOR)
-                                .answers(SkillContent.class, this::content),
+                                .returns(Form.ONE, SkillContent.class)
+                                .blocking(this::content),
                         post(
                                         USER,
                                         "Stores a zip file as the draft of a skill,"
@@ -170,15 +173,13 @@ public record SkillEndpoints(AssetService assets) implements Endpoints {
         SkillFiles skill = assets.skill(request.caller(), name, request.get(SELECTOR));
         String md5 = skill.md5();
         HttpResponse response =
-                md5.equals(request.get(MD5))
-                        ? HttpResponse.empty(304)
-                        : zipFile(name.name(), skill);
+                md5.equals(request.get(MD5)) ? HttpResponse.empty(304) : zipFile(name, skill);
         return response.withHeader("ETag", '"' + md5 + '"').withHeader("X-Nacos-Skill-Md5", md5);
     }
 
-    private static HttpResponse zipFile(String name, SkillFiles skill) {
-        String file = URLEncoder.encode(name, UTF_8) + ".zip";
-        return HttpResponse.of(200, "application/zip", SkillArchive.write(name + "/", skill))
+    private HttpResponse zipFile(AssetName name, SkillFiles skill) {
+        String file = URLEncoder.encode(name.name(), UTF_8) + ".zip";
+        return cache.zip(name, skill, name.name() + "/")
                 .withHeader("Content-Disposition", "attachment;filename=" + file)
                 .withHeader("X-Nacos-Skill-Resolved-Version", skill.version());
     }
@@ -203,7 +204,7 @@ public record SkillEndpoints(AssetService assets) implements Endpoints {
             description =
                     asset.shown()
                             .map(one -> assets.skill(caller, entry.name(), one))
-                            .map(SkillHeader::descriptionOf)
+                            .map(skill -> cache.description(entry.name(), skill))
                             .orElse("");
         } catch (FaultException unreadable) {
             problem = Optional.of(unreadable.phrase());
@@ -222,11 +223,16 @@ public record SkillEndpoints(AssetService assets) implements Endpoints {
                 problem);
     }
 
-    private SkillContent content(Request request) {
+    private HttpResponse content(Request request) {
         AssetName name = request.get(SKILL);
         Caller caller = request.caller();
         SkillFiles skill =
                 assets.skill(caller, name, assets.version(caller, name, request.get(SELECTOR)));
+        return cache.json(
+                name, skill, () -> Results.of(json -> json.message("data", content(name, skill))));
+    }
+
+    private static SkillContent content(AssetName name, SkillFiles skill) {
         Map<String, SkillResource> resources = new TreeMap<>();
         skill.files().forEach(file -> resources.put(file.path(), SkillResource.of(file)));
         resources.remove(SkillFiles.MAIN);

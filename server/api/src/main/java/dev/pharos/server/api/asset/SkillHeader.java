@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -25,6 +26,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  */
 record SkillHeader(String name, String description, Optional<String> version) {
     private static final int LENGTH_MAX = 64 << 10;
+    private static final Pattern FIELD_START = Pattern.compile("(?m)^(?=[\\w-]++:)");
     private static final Pattern FRONT =
             Pattern.compile("(?s)\\s*+---[ \\t]*+(\\R.*?)\\R---[ \\t]*+(\\R|$)");
 
@@ -41,9 +43,8 @@ record SkillHeader(String name, String description, Optional<String> version) {
                             "YAML front matter at the start, between two lines of three hyphens"));
         }
         try {
-            // Composing expands no aliases, and keeps each value as text.
-            Optional<Node> root =
-                    Optional.ofNullable(new Yaml().compose(new StringReader(front.group(1))));
+
+            Optional<Node> root = composeLeniently(front.group(1));
             Optional<String> version = version(root).or(() -> version(field(root, "metadata")));
             return new SkillHeader(required(root, "name"), required(root, "description"), version);
         } catch (MarkedYAMLException e) {
@@ -56,6 +57,39 @@ record SkillHeader(String name, String description, Optional<String> version) {
         } catch (YAMLException e) {
             throw invalid(new Phrase("valid YAML; {reason}").with("reason", Phrase.messageOf(e)));
         }
+    }
+
+    /**
+     * Reads an invalid value as plain text, as Nacos does. Many descriptions have a colon without
+     * quotation marks.
+     */
+    private static Optional<Node> composeLeniently(String yaml) {
+        try {
+            return compose(yaml);
+        } catch (YAMLException _) {
+            return compose(
+                    FIELD_START
+                            .splitAsStream(yaml)
+                            .map(SkillHeader::quotedIfInvalid)
+                            .collect(Collectors.joining()));
+        }
+    }
+
+    private static String quotedIfInvalid(String field) {
+        try {
+            var _ = compose(field);
+            return field;
+        } catch (YAMLException _) {
+            String[] parts = field.split(":", 2);
+            return parts.length < 2
+                    ? field
+                    : parts[0] + ": '" + parts[1].strip().replace("'", "''") + "'\n";
+        }
+    }
+
+    /** Composing expands no aliases, and keeps each value as text. */
+    private static Optional<Node> compose(String yaml) {
+        return Optional.ofNullable(new Yaml().compose(new StringReader(yaml)));
     }
 
     /** Returns an empty description if the front matter is invalid, which Nacos allows. */

@@ -13,7 +13,6 @@ import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.files.Sha256;
 import dev.pharos.server.service.asset.AssetService;
 import dev.pharos.server.service.asset.AssetService.Selector;
 import dev.pharos.server.service.asset.SkillFiles;
@@ -22,6 +21,7 @@ import dev.pharos.server.service.layout.AssetName.Kind;
 import dev.pharos.server.spi.Caller;
 import java.net.URLEncoder;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,7 +29,8 @@ import java.util.regex.Pattern;
  * Serves the public skills to {@code npx skills add}, in the Agent Skills discovery format 0.2.0.
  * That client cannot log in.
  */
-public record SkillIndexEndpoints(AssetService assets, boolean isOn) implements Endpoints {
+public record SkillIndexEndpoints(AssetService assets, SkillCache cache, boolean isOn)
+        implements Endpoints {
     private static final String SCHEMA =
             "https://schemas.agentskills.io/discovery/0.2.0/schema.json";
     private static final Pattern FILE =
@@ -38,6 +39,9 @@ public record SkillIndexEndpoints(AssetService assets, boolean isOn) implements 
             Field.pathEnd("path")
                     .about("NAMESPACE/.well-known/agent-skills/ followed by index.json or NAME.zip")
                     .or("");
+
+    /** {@code npx skills add} silently ignores an entry with a longer description. */
+    private static final int DESCRIPTION_MAX = 1_024;
 
     private record Listed(
             String name, String description, String type, String url, String digest) {}
@@ -68,15 +72,12 @@ public record SkillIndexEndpoints(AssetService assets, boolean isOn) implements 
             if (!assets.get(caller, name).asset().isPublic()) {
                 throw FaultException.notFound(new Phrase("skill"), name.name());
             }
-            return HttpResponse.of(
-                    200,
-                    "application/zip",
-                    SkillArchive.write("", assets.skill(caller, name, Selector.LATEST)));
+            return cache.zip(name, assets.skill(caller, name, Selector.LATEST), "");
         }
         List<Listed> skills =
                 assets.list(caller, Kind.SKILL, namespace, _ -> true).stream()
                         .filter(one -> one.asset().isPublic())
-                        .map(one -> listed(caller, one.name()))
+                        .flatMap(one -> listedIfIntact(caller, one.name()).stream())
                         .toList();
         return HttpResponse.json(
                 200,
@@ -87,9 +88,28 @@ public record SkillIndexEndpoints(AssetService assets, boolean isOn) implements 
         SkillFiles skill = assets.skill(caller, name, Selector.LATEST);
         return new Listed(
                 name.name(),
-                SkillHeader.descriptionOf(skill),
+                shortened(cache.description(name, skill)),
                 "archive",
                 URLEncoder.encode(name.name(), UTF_8) + ".zip",
-                "sha256:" + Sha256.hex(SkillArchive.write("", skill)));
+                "sha256:" + cache.digest(name, skill));
+    }
+
+    /**
+     * Leaves out a damaged skill, so that the other skills can be installed. A finding reports the
+     * damage.
+     */
+    private Optional<Listed> listedIfIntact(Caller caller, AssetName name) {
+        try {
+            return Optional.of(listed(caller, name));
+        } catch (FaultException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static String shortened(String description) {
+        if (description.length() <= DESCRIPTION_MAX) {
+            return description;
+        }
+        return description.substring(0, description.offsetByCodePoints(DESCRIPTION_MAX, -1)) + "…";
     }
 }

@@ -10,6 +10,7 @@ import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigReader;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
@@ -20,6 +21,15 @@ import java.util.Optional;
 
 /** The parameters that several configuration endpoints share, as in Nacos 2.5.1 and 3.0.3. */
 public final class ConfigParams {
+    /** The namespace of a request that selects configurations by their ids. */
+    public static final Param<Optional<Namespace>> NAMESPACE_OF_IDS =
+            text("namespaceId")
+                    .formerly("tenant")
+                    .about("if given, the ids of other namespaces are ignored")
+                    .nonBlank()
+                    .as(Namespace::of)
+                    .optional();
+
     static final Param<String> DATA_ID = text("dataId").required();
     private static final Param<String> OLD_GROUP = text("group").required();
     static final Param<String> GROUP =

@@ -13,7 +13,9 @@ import static dev.pharos.server.api.endpoint.Field.text;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.CommaList;
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
+import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
@@ -137,11 +139,11 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                 delete(USER, "Removes configurations by their ids")
                         .at(V1)
                         .when(text("delType").is("ids"))
-                        .takes(IDS)
+                        .takes(IDS, ConfigParams.NAMESPACE_OF_IDS)
                         .async(r -> removeAll(r).thenApply(_ -> resultV1(200, null))),
                 delete(USER, "Removes configurations by their ids")
                         .at("/v3/admin/cs/config/batch", "/v3/console/cs/config/batchDelete")
-                        .takes(IDS)
+                        .takes(IDS, ConfigParams.NAMESPACE_OF_IDS)
                         .async(r -> Responses.done(r, removeAll(r))),
                 delete(USER, "Stops a configuration's address-based gray release (beta)")
                         .at(V1)
@@ -218,11 +220,26 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                 request,
                 tag.isPresent()
                         ? configs.removeTag(request.caller(), request.get(KEY), tag.get())
-                        : configs.remove(request.caller(), request.get(KEY)));
+                        : remove(request, List.of(request.get(KEY))));
+    }
+
+    /**
+     * Checks for damage only in the console's API. Tools for Nacos use the other APIs, and may
+     * remove a skill file by file.
+     */
+    private CompletionStage<Void> remove(Request request, List<ConfigKey> keys) {
+        return request.api() == Api.CONSOLE_V3
+                ? configs.removeWithoutDamage(request.caller(), keys)
+                : configs.removeAll(request.caller(), keys);
     }
 
     private CompletionStage<?> removeAll(Request request) {
-        return configs.removeAll(request.caller(), request.get(IDS));
+        return remove(
+                request,
+                configs.selectForRemoval(
+                        request.caller(),
+                        request.get(IDS),
+                        request.get(ConfigParams.NAMESPACE_OF_IDS)));
     }
 
     private CompletionStage<HttpResponse> removeBetaV1(Request request) {

@@ -165,7 +165,8 @@ public record ConsoleConfigEndpoints(
             String type,
             String appName,
             String desc,
-            long modifyTime) {}
+            long modifyTime,
+            Optional<InternalConfig> stores) {}
 
     /**
      * A removed configuration, with the time and the author of the removal.
@@ -305,7 +306,8 @@ public record ConsoleConfigEndpoints(
                 config.content().type(),
                 config.metadata().app().orElse(""),
                 config.metadata().desc().orElse(""),
-                config.modified().atMillis());
+                config.modified().atMillis(),
+                InternalConfig.of(config));
     }
 
     private HttpResponse export(Request request) {
@@ -321,7 +323,8 @@ public record ConsoleConfigEndpoints(
         // Only a full export warns about configurations that exist only as a gray release, and are
         // therefore left out of the archive.
         boolean isAll = ids.size() == configs.all(caller, namespace).size();
-        return transfers.export(request.call(), caller, isAll ? List.of() : ids, all, true);
+        return transfers.export(
+                request.call(), caller, isAll ? List.of() : ids, Optional.of(namespace), all, true);
     }
 
     private Page<DeletedConfig> deleted(Request r) {

@@ -2,6 +2,8 @@ package dev.pharos.server.api.transfer;
 
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.config.ConfigBodies;
 import dev.pharos.server.api.http.HttpCall;
@@ -14,6 +16,7 @@ import dev.pharos.server.service.config.transfer.ConfigImportService;
 import dev.pharos.server.service.config.transfer.ConfigImportService.Entry;
 import dev.pharos.server.service.config.transfer.ConfigImportService.Progress;
 import dev.pharos.server.service.config.transfer.ConfigImportService.Target;
+import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.Caller;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +30,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Exports, imports and clones configurations. */
 public final class ConfigTransfers {
@@ -67,15 +71,14 @@ public final class ConfigTransfers {
             HttpCall call,
             Caller caller,
             List<Long> ids,
+            Optional<Namespace> namespaceOfIds,
             ConfigSearch search,
             boolean isSecondForm) {
         Page.Request all = new Page.Request(1, Integer.MAX_VALUE);
         List<Configuration> chosen =
                 ids.isEmpty()
                         ? configs.search(caller, search, all).items()
-                        : ids.stream()
-                                .flatMap(id -> configs.findById(caller, id).stream())
-                                .toList();
+                        : withAllParts(caller, ids, namespaceOfIds);
         String name = "nacos_config_export_" + STAMP.format(Instant.now()) + ".zip";
         List<GrayName> leftOut = new ArrayList<>();
         chosen.forEach(config -> leftOut.addAll(grays(caller, config)));
@@ -97,6 +100,25 @@ public final class ConfigTransfers {
         return configs.find(caller, config.key()).stream()
                 .flatMap(view -> GrayName.allOf(view.value()))
                 .toList();
+    }
+
+    private List<Configuration> withAllParts(
+            Caller caller, List<Long> ids, Optional<Namespace> namespace) {
+        List<Configuration> named =
+                ids.stream()
+                        .flatMap(id -> configs.findById(caller, id).stream())
+                        .filter(config -> config.isIn(namespace))
+                        .toList();
+        return Stream.concat(named.stream(), lackingParts(caller, named)).toList();
+    }
+
+    /**
+     * Returns the other configurations of the selected skills, prompts, MCP servers and agents. The
+     * caller must be allowed to read them.
+     */
+    private Stream<Configuration> lackingParts(Caller caller, List<Configuration> selection) {
+        return configs.internal().lacking(selection).stream()
+                .flatMap(part -> configs.findFormal(caller, part.key()).stream());
     }
 
     /** Imports the configurations of an archive. Blocks the caller. */
@@ -192,6 +214,7 @@ public final class ConfigTransfers {
             return TransferOutcome.refused(Refusal.NAMESPACE_UNKNOWN, List.of());
         }
         List<Entry> entries = new ArrayList<>();
+        List<Configuration> keepingName = new ArrayList<>();
         List<FileRemark> remarks = new ArrayList<>();
         List<GrayName> leftOut = new ArrayList<>();
         for (Selected one : selected.stream().distinct().toList()) {
@@ -206,13 +229,41 @@ public final class ConfigTransfers {
             ConfigKey key = found.get().key();
             String group = one.group().orElse(key.group());
             String dataId = one.dataId().orElse(key.dataId());
+            ConfigKey named = new ConfigKey(key.namespace(), group, dataId);
+            if (named.equals(key)) {
+                keepingName.add(found.get());
+            } else {
+                requireOrdinary(named, found.get());
+            }
             entries.add(Entry.of(found.get(), group, dataId));
             leftOut.addAll(grays(caller, found.get()));
         }
+        lackingParts(caller, keepingName)
+                .forEach(
+                        part ->
+                                entries.add(
+                                        Entry.of(part, part.key().group(), part.key().dataId())));
         if (entries.isEmpty()) {
             return TransferOutcome.refused(Refusal.EMPTY, remarks);
         }
         var report = imports.store(caller, target, entries, Progress.UNOBSERVED);
         return TransferOutcome.of(Optional.empty(), report, remarks, leftOut);
+    }
+
+    /**
+     * Refuses a renamed copy that would be an internal configuration, because the contents would
+     * still have the old name.
+     */
+    private static void requireOrdinary(ConfigKey renamed, Configuration source) {
+        Optional<InternalConfig> owner = InternalConfig.of(renamed, source.metadata());
+        if (owner.isPresent()) {
+            throw FaultException.failedPrecondition(
+                    new Phrase("configuration"),
+                    source.key(),
+                    new Phrase(
+                                    "the renamed copy would be a part of {owner}. Keep the name, or {remedy}")
+                            .with("owner", owner.get().phrase())
+                            .with("remedy", owner.get().remedy()));
+        }
     }
 }

@@ -99,11 +99,11 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
         Param<Boolean> isClone = text("clone").is("true");
         return List.of(
                 export.at("/v3/admin/cs/config/export", "/v3/console/cs/config/export2")
-                        .takes(SEARCH, IDS)
+                        .takes(SEARCH, IDS, ConfigParams.NAMESPACE_OF_IDS)
                         .blocking(request -> export(request, true)),
                 export.at(V1)
                         .when(text("exportV2").is("true"))
-                        .takes(SEARCH, IDS)
+                        .takes(SEARCH, IDS, ConfigParams.NAMESPACE_OF_IDS)
                         .async(request -> supplyAsync(() -> export(request, true), tasks)),
                 get(
                                 USER,
@@ -111,7 +111,7 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                                         + " does not include the types of the configurations")
                         .at(V1)
                         .when(text("export").is("true"))
-                        .takes(SEARCH, IDS)
+                        .takes(SEARCH, IDS, ConfigParams.NAMESPACE_OF_IDS)
                         .async(request -> supplyAsync(() -> export(request, false), tasks)),
                 post(USER, "Imports configurations from a zip file")
                         .at("/v3/admin/cs/config/import", "/v3/console/cs/config/import")
@@ -151,6 +151,7 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                         request.call(),
                         request.caller(),
                         request.get(IDS),
+                        request.get(ConfigParams.NAMESPACE_OF_IDS),
                         request.get(SEARCH),
                         isSecondForm);
         return request.api() == CONFIG_V1

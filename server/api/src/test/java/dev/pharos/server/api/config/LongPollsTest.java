@@ -86,7 +86,7 @@ final class LongPollsTest {
                                             new FindingRegistry(), () -> StateMemoryLimits.NONE),
                                     new AccessControl(() -> AccessView.EMPTY),
                                     WriteGuard.NONE),
-                            new EditRules(new ConfigValidator(1_000), stateMachine),
+                            new EditRules(new ConfigValidator(1_000), stateMachine, List.of()),
                             new LevelGate(
                                     MemberLevels.ALONE,
                                     new StateMachines(

@@ -110,7 +110,10 @@ final class VersionStoreTest {
                         runtime,
                         new ConfigService(
                                 new ConfigEditor(
-                                        runtime, writer, new EditRules(validator, configs), gate),
+                                        runtime,
+                                        writer,
+                                        new EditRules(validator, configs, List.of()),
+                                        gate),
                                 dispatcher));
         var names = new NamingValidator(1000);
         var namingWriter =

@@ -70,6 +70,11 @@ public final class NamespaceCli {
         for (String id : ids) {
             JsonObject one = created.getOrDefault(id, JsonObject.EMPTY);
             Optional<ProtectionStatus> protection = Optional.ofNullable(protections.get(id));
+            // As in the console, the table does not count internal configurations.
+            int internal =
+                    command.json() || one.number("configCount", 0) == 0
+                            ? 0
+                            : ops.internalConfigs(id).size();
             rows.add(
                     new Row(
                             id,
@@ -78,7 +83,8 @@ public final class NamespaceCli {
                             checked.contains(id),
                             protection.map(ProtectionStatus::color),
                             protection.map(ProtectionStatus::exemptRoles).orElse(List.of()),
-                            one.text("configCount").map(Long::valueOf)));
+                            one.text("configCount")
+                                    .map(count -> Long.parseLong(count) - internal)));
         }
         command.listing(rows)
                 .column("ID", Row::namespaceId)

@@ -15,10 +15,13 @@ import dev.pharos.server.api.review.ProtectionEndpoints.CheckedNamespace;
 import dev.pharos.server.api.review.ProtectionEndpoints.ProtectionStatus;
 import dev.pharos.server.api.review.RequestDetail;
 import dev.pharos.server.api.review.RequestSummary;
+import dev.pharos.server.service.config.ConfigName;
+import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.service.review.ChangePlanner;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +90,35 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
 
     public List<ProtectionStatus> protections() throws IOException {
         return find("/namespace/protection", Map.of()).list("data", ProtectionStatus.class);
+    }
+
+    /**
+     * Returns the internal configurations of a namespace with their owners. The result is empty for
+     * a node before 0.6.0, and for a caller who may not use the console's API.
+     */
+    public Map<ConfigName, InternalConfig> internalConfigs(String namespace) throws IOException {
+        String path = forConsole().base + "/config/list";
+        Map<String, String> search = Map.of("namespaceId", namespace, "internal", "true");
+        List<JsonObject> found =
+                NodeClient.pages(
+                        search,
+                        Integer.MAX_VALUE,
+                        query -> {
+                            NodeClient.Response response = node.find(path, query);
+                            return response.isSuccess()
+                                    ? node.data(envelope(response)).objects("pageItems")
+                                    : List.of();
+                        });
+        Map<ConfigName, InternalConfig> owners = new LinkedHashMap<>();
+        found.forEach(
+                one ->
+                        one.object("stores")
+                                .ifPresent(
+                                        owner ->
+                                                owners.put(
+                                                        one.as(ConfigName.class),
+                                                        owner.as(InternalConfig.class))));
+        return owners;
     }
 
     /** Returns the gray releases of a configuration, with their contents. */

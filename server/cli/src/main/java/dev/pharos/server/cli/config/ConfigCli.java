@@ -15,6 +15,7 @@ import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.ConfigName;
+import dev.pharos.server.service.layout.InternalConfig;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -134,8 +135,13 @@ public final class ConfigCli {
                         new Phrase("APP"),
                         new Phrase("CHARACTERS"),
                         new Phrase("GRAY"));
+        Map<ConfigName, InternalConfig> hidden =
+                group.equals("*") && dataId.equals("*") ? ops.internalConfigs(namespace) : Map.of();
         for (JsonObject one : found) {
             ConfigName name = new ConfigName(one.text("group", ""), one.text("dataId", ""));
+            if (hidden.containsKey(name)) {
+                continue;
+            }
             table.row(
                     name.groupName(),
                     name.dataId(),
@@ -153,6 +159,14 @@ public final class ConfigCli {
             table.row(one.key().group(), one.key().dataId(), "-", "-", "-", only);
         }
         command.table(table);
+        if (!hidden.isEmpty()) {
+            List<Phrase> owners =
+                    hidden.values().stream().distinct().map(InternalConfig::phrase).toList();
+            command.note(
+                    new Phrase(
+                                    "the namespace also contains: {list} (--group or --json lists their configurations)")
+                            .with("list", Phrase.list(owners)));
+        }
         grayOnly.forEach(one -> explainGrayOnly(command, one));
     }
 

@@ -2,6 +2,7 @@ package dev.pharos.server.bootstrap.node;
 
 import dev.pharos.server.api.agent.AgentEndpoints;
 import dev.pharos.server.api.asset.PromptEndpoints;
+import dev.pharos.server.api.asset.SkillCache;
 import dev.pharos.server.api.asset.SkillEndpoints;
 import dev.pharos.server.api.asset.SkillIndexEndpoints;
 import dev.pharos.server.api.auth.AccountEndpoints;
@@ -183,11 +184,14 @@ public final class HttpApis {
                         new McpClientEndpoints(services.mcpServers())));
         ofClients.addAll(Operation.of("Agents", new AgentEndpoints(services.agents())));
         AssetService assets = services.assets();
+        SkillCache archives = new SkillCache();
+        node.buffers().add(archives.budget());
         ofClients.addAll(
                 Operation.of(
                         "Skills",
-                        new SkillEndpoints(assets),
-                        new SkillIndexEndpoints(assets, settings.of(SettingKeys.SKILL_INDEX))));
+                        new SkillEndpoints(assets, archives),
+                        new SkillIndexEndpoints(
+                                assets, archives, settings.of(SettingKeys.SKILL_INDEX))));
         ofClients.addAll(Operation.of("Prompts", new PromptEndpoints(assets)));
         common.addAll(ofClients);
         common.addAll(accounts(accounts));

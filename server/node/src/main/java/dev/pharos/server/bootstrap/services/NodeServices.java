@@ -13,15 +13,19 @@ import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.agent.AgentLayout;
 import dev.pharos.server.service.agent.AgentService;
+import dev.pharos.server.service.asset.AssetLayout;
 import dev.pharos.server.service.asset.AssetService;
 import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.DamageCheck;
 import dev.pharos.server.service.config.OversizeConfigs;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.namespace.CapacityService;
 import dev.pharos.server.service.config.namespace.NamespaceService;
+import dev.pharos.server.service.mcp.McpLayout;
 import dev.pharos.server.service.mcp.McpService;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
@@ -40,6 +44,7 @@ import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
+import java.util.List;
 
 /** The application services that all client APIs share. */
 public record NodeServices(
@@ -89,7 +94,15 @@ public record NodeServices(
                         guard);
         memory.addCheck(
                 new OversizeConfigs(configValidator, configState, memory.findings())::check);
-        EditRules rules = new EditRules(configValidator, configState);
+        EditRules rules =
+                new EditRules(
+                        configValidator,
+                        configState,
+                        List.of(
+                                new AssetLayout(new AssetDocuments()),
+                                new McpLayout(new McpDocuments()),
+                                new AgentLayout(new AgentDocuments())));
+        memory.addCheck(new DamageCheck(rules.internal(), memory.findings())::check);
         ConfigEditor editor = new ConfigEditor(runtime, configLog, rules, gate);
         ConfigService configService = new ConfigService(editor, dispatcher);
         NamespaceService namespaces = new NamespaceService(runtime, configLog, configState, naming);

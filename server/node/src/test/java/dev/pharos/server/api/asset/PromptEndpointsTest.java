@@ -12,6 +12,8 @@ import java.net.URLEncoder;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Edits, publishes and reads prompts over HTTP. */
 final class PromptEndpointsTest {
@@ -48,6 +50,19 @@ final class PromptEndpointsTest {
                 .startsWith("304");
     }
 
+    @ParameterizedTest
+    @CsvSource({"nacos-ai-prompt,hi.json", "prompt__enc.6869__enc.312e302e30,content.json"})
+    void givesClientsAnEditOfEitherCopy(String group, String dataId) {
+        change("POST", "", "version=1.0.0&template=Hello");
+        String stored = node.read(group, dataId);
+        String poll = READ + "&md5=" + Json.parse(stored).text("md5", "");
+
+        node.publish(group, dataId, stored.replace("Hello", "Welcome"));
+        assertThat(node.answer("GET", poll, "")).contains("Welcome");
+        change("PUT", "/label", "label=stable&version=1.0.0");
+        assertThat(node.answer("GET", poll + "&label=stable", "")).contains("Welcome");
+    }
+
     @Test
     void servesNoDraftAndNeverChangesAPublishedVersion() {
         change("POST", "", "version=1.9.0&template=first");
@@ -80,7 +95,8 @@ final class PromptEndpointsTest {
         node.publish("prompt__enc.6869__enc.312e302e30", "content.json", json.formatted("1.0.0"));
         node.publish("prompt__enc.6869__enc.312e302e31", "content.json", json.formatted("1.0.1"));
 
-        assertThat(node.answer("GET", READ + "&version=1.0.0", "")).contains("\"md5\":\"m\"");
+        assertThat(node.answer("GET", READ + "&version=1.0.0", ""))
+                .contains("\"template\":\"old\"");
         assertThat(node.answer("GET", READ + "&version=1.0.1", "")).startsWith("404 ");
         change("POST", "/online", "version=1.0.1");
         assertThat(node.answer("GET", READ + "&version=1.0.1", "")).startsWith("200 ");

@@ -139,8 +139,8 @@ final class SkillEndpointsTest {
                         "YAML front matter",
                         Map.of("SKILL.md", "---\nname: pdf\n---\n"),
                         "the field description",
-                        Map.of("SKILL.md", MAIN.replace("Fills", "Use when: ")),
-                        "in line 3",
+                        Map.of("SKILL.md", MAIN.replace("name:", "]\nname:")),
+                        "in line 2",
                         Map.of("SKILL.md", MAIN.replace("pdf", "../pdf")),
                         "single dots");
         for (var cause : causes.entrySet()) {
@@ -297,7 +297,10 @@ final class SkillEndpointsTest {
         assertThat(node.answer("GET", ops + "/overview/changes", ""))
                 .containsOnlyOnce("\"stores\":{\"kind\":\"skill\",\"name\":\"pdf\"}")
                 .contains("own.yaml");
-        assertThat(node.answer("GET", ops + "/audit", "")).contains("skill pdf: create config=");
+        assertThat(node.answer("GET", ops + "/audit", ""))
+                .containsOnlyOnce("skill pdf: create namespace=public written=0.0.1")
+                .containsOnlyOnce("skill pdf: change namespace=public")
+                .doesNotContain("SKILL.md");
     }
 
     @Test
@@ -373,6 +376,63 @@ final class SkillEndpointsTest {
         assertThat(node.read(GROUP, "SKILL.md")).isEqualTo(MAIN);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"Reads PDF. Triggers: form, it's", "[PDF] [forms]", "`pdf` tools", "@team"})
+    void readsADescriptionThatIsNotValidYaml(String description) throws Exception {
+        publish(
+                Map.of(
+                        "SKILL.md",
+                        MAIN.replace(
+                                "Fills forms", description + "\nmetadata:\n  version: 2.0.0")));
+        assertThat(change("GET", "", ""))
+                .contains("\"description\":\"" + description + '"', "2.0.0");
+    }
+
+    @Test
+    void shortensALongDescriptionInTheIndex() throws Exception {
+        publish(Map.of("SKILL.md", MAIN.replace("Fills forms", "x".repeat(1_068))));
+        change("PUT", "/scope", "scope=PUBLIC");
+        assertThat(node.answer("GET", INDEX + "index.json", ""))
+                .contains('"' + "x".repeat(1_023) + "…\"");
+    }
+
+    @Test
+    void storesATextThatWouldBeTooLargeAsJson() throws Exception {
+        Map<String, String> files = Map.of("SKILL.md", MAIN, "quotes.txt", "\"".repeat(5_500_000));
+        publish(files);
+        assertThat(download(READ, "pdf/").equals(files)).isTrue();
+    }
+
+    @Test
+    void deletesOnlyAVersionThatIsOffline() throws Exception {
+        publish(Map.of("SKILL.md", MAIN, "old.md", "x"));
+        change("PUT", "/label", "label=stable&version=0.0.1");
+        publish(Map.of("SKILL.md", MAIN));
+
+        assertThat(change("DELETE", "/version", "version=0.0.1"))
+                .startsWith("409 ")
+                .contains("take it offline");
+        change("POST", "/offline", "version=0.0.1");
+        assertThat(change("DELETE", "/version", "version=0.0.1")).startsWith("200 ");
+
+        assertThat(change("GET", "", "")).doesNotContain("0.0.1", "stable");
+        assertThat(node.answer("GET", "/v3/admin/cs/config/list", "")).doesNotContain(GROUP);
+        assertThat(download(READ, "pdf/")).containsOnlyKeys("SKILL.md");
+    }
+
+    @Test
+    void countsOneArchiveForAllDownloadsAndFollowsAnEdit() throws Exception {
+        publish(Map.of("SKILL.md", MAIN, "a.md", "x".repeat(100_000)));
+        download(READ, "pdf/");
+        download(READ, "pdf/");
+        assertThat(node.answer("GET", "/actuator/prometheus", ""))
+                .containsPattern("taken_bytes.*skill-archives.* 10\\d{4}\\.0");
+
+        node.publish(GROUP, "a.md", "edited");
+        assertThat(download(READ, "pdf/")).containsEntry("a.md", "edited");
+    }
+
     private void publish(Map<String, String> files) throws Exception {
         assertThat(upload("", files)).startsWith("200 ").contains("\"data\":\"pdf\"");
         assertThat(change("POST", "/submit", "")).startsWith("200 ");
@@ -392,7 +452,7 @@ final class SkillEndpointsTest {
     }
 
     /** Each character of a content stands for one byte. */
-    private static byte[] zip(Map<String, String> files) throws IOException {
+    static byte[] zip(Map<String, String> files) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (var file : files.entrySet()) {

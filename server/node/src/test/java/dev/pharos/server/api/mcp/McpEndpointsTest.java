@@ -243,6 +243,14 @@ final class McpEndpointsTest {
         assertThat(node.answer("GET", API + "?mcpName=weather&namespaceId=test", ""))
                 .contains("\"port\":7002")
                 .doesNotContain("7001", "public");
+        assertThat(
+                        node.answer(
+                                "GET",
+                                "/v1/cs/configs?tenant=test&group=mcp-server&dataId="
+                                        + id
+                                        + "-1-mcp-server.json",
+                                ""))
+                .contains("\"namespaceId\":\"test\"");
         assertThat(node.answer("GET", API + "?mcpName=weather", ""))
                 .contains("7001")
                 .doesNotContain("7002");

@@ -3,11 +3,9 @@ package dev.pharos.server.service.account;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pharos.core.access.AuditEntry;
 import dev.pharos.core.config.Author;
-import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.time.Instant;
@@ -97,7 +95,7 @@ public record AuditService(AccountLog accounts, ConfigStateMachine configs, Acce
         Stream<Change> ofConfigs =
                 filter.subject().equals("others")
                         ? Stream.empty()
-                        : configs.historyRows().map(AuditService::change);
+                        : HistoryAction.of(configs.historyRows()).map(AuditService::change);
         Stream<Change> others =
                 filter.subject().equals("configs")
                         ? Stream.empty()
@@ -150,40 +148,12 @@ public record AuditService(AccountLog accounts, ConfigStateMachine configs, Acce
                 Phrase.decode(entry.stored()));
     }
 
-    private static Change change(HistoryRow row) {
+    private static Change change(HistoryAction action) {
+        HistoryRow row = action.newest();
         return new Change(
                 "history-" + row.number(),
                 row.changed().atMillis(),
                 row.changed().author(),
-                describe(row));
-    }
-
-    private static Phrase describe(HistoryRow row) {
-        boolean isGray = row.gray().isPresent();
-        Phrase template =
-                switch (row.operation()) {
-                    case INSERT ->
-                            isGray
-                                    ? new Phrase("create config={key} gray={gray}")
-                                    : new Phrase("create config={key}");
-                    case UPDATE ->
-                            isGray
-                                    ? new Phrase("change config={key} gray={gray}")
-                                    : new Phrase("change config={key}");
-                    case DELETE ->
-                            isGray
-                                    ? new Phrase("remove config={key} gray={gray}")
-                                    : new Phrase("remove config={key}");
-                };
-        Phrase change =
-                template.with("key", row.key())
-                        .with("gray", row.gray().map(GrayRelease.Rule::name).orElse(""));
-        return InternalConfig.of(row.key(), row.metadata())
-                .map(
-                        owner ->
-                                new Phrase("{owner}: {change}")
-                                        .with("owner", owner.phrase())
-                                        .with("change", change))
-                .orElse(change);
+                action.describe());
     }
 }

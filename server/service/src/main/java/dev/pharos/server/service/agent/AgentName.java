@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 public record AgentName(Namespace namespace, String name) {
     static final String INDEXES = "agent";
-    private static final String CARDS = "agent-version";
+    static final String CARDS = "agent-version";
 
     /** The prefix that marks a name as encoded. */
     private static final String PREFIX = "____:";
@@ -58,7 +58,11 @@ public record AgentName(Namespace namespace, String name) {
      * with version {@code 1} has the same key as agent {@code a} with version {@code b-1}.
      */
     ConfigKey card(String version) {
-        return new ConfigKey(namespace, CARDS, index().dataId() + "-" + version);
+        return card(index(), version);
+    }
+
+    static ConfigKey card(ConfigKey index, String version) {
+        return new ConfigKey(index.namespace(), CARDS, index.dataId() + "-" + version);
     }
 
     /**

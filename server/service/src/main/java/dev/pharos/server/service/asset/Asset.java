@@ -2,6 +2,7 @@ package dev.pharos.server.service.asset;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pharos.core.model.AllowedCharacters;
+import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.JsonWord;
@@ -143,6 +144,21 @@ public record Asset(Details details, Map<String, String> labels, List<Version> v
                 details,
                 labels,
                 versions.stream().filter(one -> one.status() != Status.DRAFT).toList());
+    }
+
+    /** Removes a version that is not online, together with its labels. */
+    public Asset without(String number) {
+        Version version =
+                find(number)
+                        .orElseThrow(() -> FaultException.notFound(new Phrase("version"), number));
+        if (version.status() == Status.ONLINE) {
+            throw FaultException.failedPrecondition(
+                    Fault.Topic.VERSION, number, new Phrase("it is online; take it offline first"));
+        }
+        Map<String, String> others = new HashMap<>(labels);
+        others.values().removeIf(number::equals);
+        return new Asset(
+                details, others, versions.stream().filter(one -> !one.equals(version)).toList());
     }
 
     /** Puts the draft online as the latest version. */

@@ -22,6 +22,9 @@ import java.util.regex.Pattern;
 public record AssetFile(String path, String stored) {
     private static final String PREFIX = "pharos-base64:";
 
+    /** A text of this length fits into a gRPC message, whatever its characters are. */
+    private static final int PLAIN_MAX = 1 << 20;
+
     /** Common names of files that every release of Nacos stores as text. */
     private static final Pattern TEXT_NAME =
             Pattern.compile(
@@ -66,6 +69,18 @@ public record AssetFile(String path, String stored) {
                                                 && !CONTROL.matcher(text).find()
                                                 && !text.startsWith(PREFIX))
                         .orElse(PREFIX + base64));
+    }
+
+    /**
+     * Returns the file in a form that three-byte columns can store, and that does not grow in JSON.
+     */
+    AssetFile portable() {
+        boolean isDifficult =
+                stored.length() > PLAIN_MAX
+                        || stored.codePoints().anyMatch(Character::isSupplementaryCodePoint);
+        return isDifficult && TEXT_NAME.matcher(path).matches()
+                ? new AssetFile(path, PREFIX + Base64.getEncoder().encodeToString(bytes()))
+                : this;
     }
 
     /** Decodes the file. A content that is not valid Base64 is text, as in older Nacos. */

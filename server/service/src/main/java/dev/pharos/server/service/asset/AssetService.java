@@ -2,6 +2,7 @@ package dev.pharos.server.service.asset;
 
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -9,6 +10,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.asset.Asset.Status;
 import dev.pharos.server.service.asset.Asset.Version;
 import dev.pharos.server.service.asset.AssetStore.Index;
+import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.service.layout.AssetName.Kind;
 import dev.pharos.server.service.versioned.VersionStore;
@@ -132,8 +134,10 @@ public final class AssetService {
     /** Returns the online version of a prompt that a client asks for. */
     public Prompt prompt(Caller caller, AssetName name, Selector selector) {
         if (selector.equals(Selector.LATEST)) {
-            return store.read(caller, name.published(), Prompt.class)
-                    .orElseThrow(() -> missing(name, selector));
+            Prompt latest =
+                    store.read(caller, name.published(), Prompt.class)
+                            .orElseThrow(() -> missing(name, selector));
+            return store.prompt(caller, name, latest.version());
         }
         Version version =
                 findOnline(caller, name, selector).orElseThrow(() -> missing(name, selector));
@@ -147,8 +151,7 @@ public final class AssetService {
 
     /** Returns any version of a prompt, also a draft. */
     public Prompt prompt(Caller caller, AssetName name, Version version) {
-        ConfigKey key = name.file(version.version(), Prompt.FILE);
-        return store.read(caller, key, Prompt.class).orElseThrow(() -> AssetStore.damaged(key));
+        return store.prompt(caller, name, version.version());
     }
 
     /** Returns the version that an operator asks for, whatever its status is. */
@@ -160,7 +163,20 @@ public final class AssetService {
      * Stores the files of a skill as its draft. If the number is taken, Pharos chooses the number.
      */
     public void draftSkill(Caller caller, AssetName name, Draft draft, List<AssetFile> files) {
-        saveDraft(caller, name, draft, _ -> files, asset -> asset);
+        try {
+            saveDraft(caller, name, draft, _ -> files, asset -> asset);
+        } catch (FaultException refused) {
+            // Encodes texts only after a refusal, because tools for Nacos cannot read the encoded
+            // form.
+            List<AssetFile> portable = files.stream().map(AssetFile::portable).toList();
+            boolean isOfContent =
+                    refused.fault() instanceof Fault.FailedPrecondition
+                            || refused.fault() instanceof Fault.TooLarge;
+            if (!isOfContent || portable.equals(files)) {
+                throw refused;
+            }
+            saveDraft(caller, name, draft, _ -> portable, asset -> asset);
+        }
     }
 
     /**
@@ -208,6 +224,7 @@ public final class AssetService {
                 before -> {
                     String number = draftNumber(name, before, draft);
                     List<AssetFile> files = filesOfVersion.apply(number);
+                    requireEncryptable(name, number);
                     drafted.clear();
                     files.forEach(file -> drafted.put(name.file(number, file.path()), file));
                     List<String> paths = files.stream().map(AssetFile::path).toList();
@@ -248,6 +265,20 @@ public final class AssetService {
                 .orElseGet(() -> VersionNumbers.require(VersionNumbers.next(asset)));
     }
 
+    /**
+     * Refuses a secret whose group would be hashed, because only the group marks a file as secret.
+     */
+    private static void requireEncryptable(AssetName name, String number) {
+        if (name.name().startsWith(ConfigKey.CIPHER)
+                && !name.file(number, SkillFiles.MAIN).isCipher()) {
+            throw FaultException.invalid(
+                    "name",
+                    name.name(),
+                    new Phrase(
+                            "a shorter name; with the prefix cipher-, the name and the version may have 55 bytes together"));
+        }
+    }
+
     /** Changes the state of an existing asset, and returns the new state. */
     public Asset change(Caller caller, AssetName name, UnaryOperator<Asset> change) {
         return write(
@@ -264,8 +295,17 @@ public final class AssetService {
 
     /** Removes an asset with all its versions. */
     public void remove(Caller caller, AssetName name) {
-        var _ = get(caller, name);
-        write(caller, name, Map.of(), _ -> Asset.NEW);
+        StageFailures.await(versions.configs().catchUp());
+        versions.change(
+                caller,
+                () -> {
+                    List<Configuration> owned = owned(caller, name);
+                    List<ConfigEdit> edits = store.removal(caller, name, owned);
+                    if (owned.isEmpty()) {
+                        throw missing(name, Selector.LATEST);
+                    }
+                    return edits;
+                });
     }
 
     private Asset write(

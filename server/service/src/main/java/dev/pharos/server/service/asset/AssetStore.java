@@ -1,5 +1,6 @@
 package dev.pharos.server.service.asset;
 
+import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
@@ -8,6 +9,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.asset.Asset.Status;
 import dev.pharos.server.service.asset.Asset.Version;
 import dev.pharos.server.service.config.edit.ConfigEdit;
+import dev.pharos.server.service.config.edit.InternalConfigs;
 import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.service.layout.AssetName.Kind;
 import dev.pharos.server.service.versioned.VersionStore;
@@ -193,6 +195,32 @@ record AssetStore(VersionStore store, AssetFormat format) {
     }
 
     /**
+     * Returns the edits that remove an asset, with the index first. It also works for a damaged
+     * asset.
+     */
+    List<ConfigEdit> removal(Caller caller, AssetName name, List<Configuration> owned) {
+        List<ConfigKey> indexes = List.of(name.published(), name.state());
+        // The owned configurations lack the files that the caller cannot read, or whose group Nacos
+        // has hashed.
+        InternalConfigs internal = store.configs().internal();
+        Stream<ConfigKey> listed =
+                indexes.stream()
+                        .flatMap(
+                                key ->
+                                        internal
+                                                .find(key)
+                                                .map(index -> internal.listedIn(key, index))
+                                                .orElse(List.of())
+                                                .stream());
+        return Stream.concat(
+                        Stream.concat(indexes.stream(), listed),
+                        owned.stream().map(Configuration::key))
+                .distinct()
+                .map(key -> replace(store.read(caller, key), name, Optional.empty()))
+                .toList();
+    }
+
+    /**
      * Returns the files to remove. The result includes the unlisted files of a removed version or
      * asset. An import can leave such files.
      */
@@ -219,12 +247,18 @@ record AssetStore(VersionStore store, AssetFormat format) {
                     .map(format::text);
         }
         return asset.latest()
-                .map(number -> name.file(number, Prompt.FILE))
                 .map(
-                        key ->
-                                drafted.containsKey(key)
-                                        ? drafted.get(key).stored()
-                                        : require(store.read(caller, key)).content().text());
+                        number ->
+                                Optional.ofNullable(drafted.get(name.file(number, Prompt.FILE)))
+                                        .map(AssetFile::stored)
+                                        .orElseGet(
+                                                () ->
+                                                        require(
+                                                                        promptDocument(
+                                                                                caller, name,
+                                                                                number))
+                                                                .content()
+                                                                .text()));
     }
 
     private static ConfigEdit replace(Document document, AssetName name, Optional<String> json) {
@@ -246,7 +280,7 @@ record AssetStore(VersionStore store, AssetFormat format) {
     Map<String, Configuration> files(
             Caller caller, AssetName name, String version, List<String> paths) {
         Configuration main = require(store.read(caller, name.file(version, SkillFiles.MAIN)));
-        boolean isComplete = main.metadata().tags().orElse(List.of()).contains(COMPLETE_TAG);
+        boolean isComplete = isComplete(main.metadata());
         Map<String, Configuration> files = new TreeMap<>();
         for (String path : paths) {
             Document file = store.read(caller, name.file(version, path));
@@ -255,6 +289,45 @@ record AssetStore(VersionStore store, AssetFormat format) {
             }
         }
         return files;
+    }
+
+    /** Returns whether the metadata of a SKILL.md says that each listed file was stored. */
+    static boolean isComplete(ConfigMetadata main) {
+        return main.tags().orElse(List.of()).contains(COMPLETE_TAG);
+    }
+
+    /** Returns a version of a prompt, with the md5 of its current fields. */
+    Prompt prompt(Caller caller, AssetName name, String version) {
+        Document document = promptDocument(caller, name, version);
+        return parse(document, Prompt.class)
+                .orElseThrow(() -> damaged(document.key()))
+                .summed(format);
+    }
+
+    /**
+     * Finds a version of a prompt. The latest version is stored twice, and a tool may edit either
+     * copy. The copy that was changed last wins.
+     */
+    private Document promptDocument(Caller caller, AssetName name, String version) {
+        Document latest = store.read(caller, name.published());
+        ConfigKey key = name.file(version, Prompt.FILE);
+        Optional<Prompt> copy =
+                parse(latest, Prompt.class).filter(one -> one.version().equals(version));
+        if (copy.isEmpty()) {
+            return store.read(caller, key);
+        }
+        // The permission to read the copy is enough for the latest version.
+        Document file = new Document(key, store.configs().internal().stored().formal(key));
+        long newerByMillis =
+                file.config()
+                        .map(
+                                one ->
+                                        one.modified().atMillis()
+                                                - require(latest).modified().atMillis())
+                        .orElse(-1L);
+        // A database stores whole seconds. If the times are equal, a wrong md5 shows an edit.
+        boolean isCopyEdited = !copy.get().summed(format).equals(copy.get());
+        return newerByMillis > 0 || (newerByMillis == 0 && !isCopyEdited) ? file : latest;
     }
 
     <T> Optional<T> read(Caller caller, ConfigKey key, Class<T> type) {
@@ -271,12 +344,12 @@ record AssetStore(VersionStore store, AssetFormat format) {
     }
 
     /** Returns an {@code Unavailable} fault, because clients take "not found" for a deletion. */
-    static FaultException damaged(ConfigKey key) {
+    private static FaultException damaged(ConfigKey key) {
         return FaultException.unavailable(
                 new Phrase(
                                 "configuration {key}, which stores a part of a skill"
                                         + " or prompt, is missing or damaged")
                         .with("key", key),
-                new Phrase("if a link is copying it, wait; otherwise roll it back in its history"));
+                new Phrase("roll it back in its history, or delete the damaged version"));
     }
 }

@@ -31,10 +31,20 @@ public record Prompt(
         return !sent.isEmpty() && sent.equals(md5);
     }
 
+    /**
+     * Returns this prompt with the md5 of its fields. The stored md5 is outdated after somebody has
+     * edited the configuration.
+     */
+    Prompt summed(AssetFormat format) {
+        return withMd5(ConfigContent.of(format.text(withMd5("")), "", "").md5());
+    }
+
+    private Prompt withMd5(String sum) {
+        return new Prompt(promptKey, version, template, variables, gmtModified, sum);
+    }
+
     /** Returns the file that stores this prompt with its md5. */
     AssetFile file(AssetFormat format) {
-        String sum = ConfigContent.of(format.text(this), "", "").md5();
-        var summed = new Prompt(promptKey, version, template, variables, gmtModified, sum);
-        return new AssetFile(FILE, format.text(summed));
+        return new AssetFile(FILE, format.text(summed(format)));
     }
 }

@@ -19,6 +19,7 @@ import dev.pharos.server.service.Page;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
+import dev.pharos.server.service.config.edit.InternalConfigs;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.StageFailures;
@@ -31,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -105,11 +107,18 @@ public final class ConfigService {
     }
 
     /**
-     * Removes the main (non-gray) versions with these ids, and ignores unknown ids. Nothing is
-     * removed unless the caller may remove all of them.
+     * Returns the configurations that a removal by ids selects, and ignores unknown ids. Throws a
+     * {@code Denied} fault unless the caller may remove all of them.
+     *
+     * @param namespace if present, the ids of other namespaces count as unknown
      */
-    public CompletionStage<Void> removeAll(Caller caller, List<Long> ids) {
-        List<Configuration> found = ids.stream().flatMap(id -> byId(id).stream()).toList();
+    public List<ConfigKey> selectForRemoval(
+            Caller caller, List<Long> ids, Optional<Namespace> namespace) {
+        List<Configuration> found =
+                ids.stream()
+                        .flatMap(id -> byId(id).stream())
+                        .filter(config -> config.isIn(namespace))
+                        .toList();
         for (Configuration config : found) {
             if (!log.access().permits(caller, Action.WRITE, Resource.of(config.key()))) {
                 throw FaultException.denied(
@@ -118,11 +127,39 @@ public final class ConfigService {
             }
             log.guard().admit(caller, config.key());
         }
+        return found.stream().map(Configuration::key).distinct().toList();
+    }
+
+    /** Removes several main versions, each as {@link #remove} does. */
+    public CompletionStage<Void> removeAll(Caller caller, List<ConfigKey> keys) {
         CompletionStage<Void> removed = CompletableFuture.completedStage(null);
-        for (Configuration config : found) {
-            removed = removed.thenCombine(remove(caller, config.key()), (_, _) -> null);
+        for (ConfigKey key : keys) {
+            removed = removed.thenCombine(remove(caller, key), (_, _) -> null);
         }
         return removed;
+    }
+
+    /**
+     * Works like {@link #removeAll}, but refuses to damage a skill, a prompt, an MCP server or an
+     * agent.
+     */
+    public CompletionStage<Void> removeWithoutDamage(Caller caller, List<ConfigKey> keys) {
+        keys.forEach(key -> log.access().requireWrite(caller, key));
+        Runnable check =
+                () ->
+                        internal()
+                                .requireWhole(
+                                        keys.stream()
+                                                .collect(
+                                                        Collectors.toMap(
+                                                                key -> key,
+                                                                _ -> Optional.empty())));
+        return CompletableFuture.runAsync(check, editor.runtime().tasks())
+                .thenCompose(_ -> removeAll(caller, keys));
+    }
+
+    public InternalConfigs internal() {
+        return editor.rules().internal();
     }
 
     /**

@@ -68,6 +68,13 @@ public record AssetName(Kind kind, Namespace namespace, String name) {
         return isHashed(key.group()) || owning(key, ConfigMetadata.NONE).isPresent();
     }
 
+    /** Returns whether a key belongs to a file of any skill or prompt. */
+    public static boolean isFile(ConfigKey key) {
+        return isHashed(key.group())
+                ? !List.of(SKILL_INDEX, SKILL_STATE).contains(key.dataId())
+                : isPart(key) && versionAt(key).isPresent();
+    }
+
     private static boolean isHashed(String group) {
         return group.startsWith(SKILLS + HASHED) || group.startsWith(PROMPTS + HASHED);
     }

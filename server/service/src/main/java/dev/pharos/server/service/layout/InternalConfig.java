@@ -48,8 +48,25 @@ public record InternalConfig(Kind kind, String name) {
         return new InternalConfig(Kind.valueOf(asset.kind().name()), asset.name());
     }
 
+    public static Optional<InternalConfig> of(Configuration config) {
+        return of(config.key(), config.metadata());
+    }
+
     public static boolean is(Configuration config) {
-        return of(config.key(), config.metadata()).isPresent();
+        return of(config).isPresent();
+    }
+
+    /** Returns how to change or remove the whole object. */
+    public Phrase remedy() {
+        String path =
+                switch (kind) {
+                    case MCP -> "mcp";
+                    case AGENT -> "a2a";
+                    case SKILL -> "skills";
+                    case PROMPT -> "prompt";
+                };
+        return new Phrase("use the console's page AI registry, or the API at {path}")
+                .with("path", "/v3/admin/ai/" + path);
     }
 
     /** Returns the kind and the name, such as "skill pdf". */

@@ -24,4 +24,9 @@ public interface McpFormat {
 
     /** Returns the JSON for a version of the server with this id. */
     String text(String id, McpSpecification specification);
+
+    /**
+     * Returns the JSON of a version for a copy in this namespace. Any other text stays unchanged.
+     */
+    String movedTo(Namespace namespace, String text);
 }

@@ -22,11 +22,11 @@ import java.util.stream.Stream;
  * <p>Errors are reported as in {@link VersionStore}. The class is thread-safe and never blocks.
  */
 record McpStore(VersionStore store, McpFormat format) {
-    private static final String LISTS = "mcp-server-versions";
-    private static final String DESCRIPTIONS = "mcp-server";
-    private static final String TOOLS = "mcp-tools";
+    static final String LISTS = "mcp-server-versions";
+    static final String DESCRIPTIONS = "mcp-server";
+    static final String TOOLS = "mcp-tools";
 
-    private static final String RESOURCES = "mcp-resources";
+    static final String RESOURCES = "mcp-resources";
 
     /** Identifies one version of a server. */
     record VersionKey(Namespace namespace, String id, String number) {

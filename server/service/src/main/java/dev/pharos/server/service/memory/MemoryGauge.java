@@ -7,6 +7,7 @@ import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -85,16 +86,31 @@ public final class MemoryGauge {
      */
     public <T> CompletionStage<T> admit(
             long added, LongSupplier replaced, Supplier<CompletionStage<T>> work) {
+        return admit(added, replaced, this::limit, this::refusal, work);
+    }
+
+    /**
+     * Works like {@link #admit(long, LongSupplier, Supplier)}, for data that may not use the whole
+     * limit.
+     *
+     * @param refusal creates the error from the number of additional bytes
+     */
+    public <T> CompletionStage<T> admit(
+            long added,
+            LongSupplier replaced,
+            LongSupplier ceiling,
+            LongFunction<Fault> refusal,
+            Supplier<CompletionStage<T>> work) {
         if (added == 0) {
             return work.get();
         }
         long needed = used() + inProgress.getAndAdd(added) + added;
-        if (needed > limit()) {
+        if (needed > ceiling.getAsLong()) {
             long growth = added - replaced.getAsLong();
-            if (growth > 0 && needed - added + growth > limit()) {
+            if (growth > 0 && needed - added + growth > ceiling.getAsLong()) {
                 inProgress.addAndGet(-added);
                 check();
-                return OutcomeStages.refused(refusal(growth));
+                return OutcomeStages.refused(refusal.apply(growth));
             }
         }
         return work.get()

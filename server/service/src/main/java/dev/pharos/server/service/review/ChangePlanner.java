@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Computes the changes of a change request from the edits that a user proposes. Each change holds
@@ -101,6 +102,10 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                                 + " versions)"),
                 bytes,
                 BYTES_MAX);
+        rules.internal()
+                .requireWhole(
+                        changes.values().stream()
+                                .collect(Collectors.toMap(ConfigChange::key, ConfigChange::after)));
         return List.copyOf(changes.values());
     }
 
@@ -170,7 +175,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                         key, version.content(), version.metadata(), Optional.empty());
         FaultException.throwIfPresent(
                 rules.check(replacement, true).map(fault -> naming(key, fault)));
-        return version;
+        String text = rules.internal().copied(key, version.content().text());
+        return new Version(version.content().withText(text), version.metadata());
     }
 
     /**

@@ -79,7 +79,7 @@ final class RetentionJobTest {
                     new ConfigEditor(
                             runtime,
                             configWriter,
-                            new EditRules(new ConfigValidator(1000), stateMachine),
+                            new EditRules(new ConfigValidator(1000), stateMachine, List.of()),
                             new LevelGate(
                                     MemberLevels.ALONE,
                                     new StateMachines(naming, stateMachine, List.of()))),

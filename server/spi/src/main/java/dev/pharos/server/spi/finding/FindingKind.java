@@ -566,6 +566,12 @@ public enum FindingKind {
             "the connection to the identity provider is not encrypted, so an attacker in the"
                     + " network could forge logins",
             "use an https:// address in nacos.core.auth.plugin.oidc.issuer-uri"),
+    AI_ENTRY_DAMAGED(
+            WARNING,
+            CLUSTER,
+            "{name} is damaged, because its configuration {key} is missing or invalid.\n"
+                    + "Damaged skills, prompts, MCP servers and agents: {count}",
+            "roll that configuration back in its history. Or delete the damaged version on the console's page AI registry"),
     CIPHER_IN_CLEAR(
             WARNING,
             CLUSTER,

@@ -9,6 +9,7 @@ import dev.pharos.server.storage.connection.WriteBatch;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Reads and replaces the contents of {@code cipher-} configurations in any Nacos table that has a
@@ -40,7 +41,11 @@ public record ContentTable(String name, String dataKey) {
     }
 
     public void forEach(Session session, ContentConsumer consumer) throws SQLException {
-        select(session, "data_id LIKE ?", consumer, ConfigKey.CIPHER + "%");
+        String condition =
+                "data_id LIKE ?" + " OR group_id LIKE ?".repeat(ConfigKey.CIPHER_GROUPS.size());
+        Stream<String> prefixes =
+                Stream.concat(Stream.of(ConfigKey.CIPHER), ConfigKey.CIPHER_GROUPS.stream());
+        select(session, condition, consumer, prefixes.map(prefix -> prefix + "%").toArray());
     }
 
     /**

@@ -12,8 +12,22 @@ public final class AssetDocuments implements AssetFormat {
         return Json.read(text, json -> json.as(type));
     }
 
+    /** Escapes emoji, because the three-byte columns of most Nacos databases cannot store them. */
     @Override
     public String text(Record value) {
-        return Messages.mapper().valueToTree(value).toString();
+        StringBuilder json = new StringBuilder();
+        Messages.mapper()
+                .valueToTree(value)
+                .toString()
+                .chars()
+                .forEach(
+                        c -> {
+                            if (Character.isSurrogate((char) c)) {
+                                json.append("\\u").append(Integer.toHexString(c));
+                            } else {
+                                json.append((char) c);
+                            }
+                        });
+        return json.toString();
     }
 }

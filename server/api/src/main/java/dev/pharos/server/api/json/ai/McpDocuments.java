@@ -104,10 +104,20 @@ public final class McpDocuments implements McpFormat {
                 description(json).json());
     }
 
+    @Override
+    public String movedTo(Namespace namespace, String text) {
+        return Json.read(
+                        text,
+                        json -> {
+                            String moved = relocated(namespace, json).json();
+                            return moved.equals(json.json()) ? text : moved;
+                        })
+                .orElse(text);
+    }
+
     /**
-     * Points the services of a copied server at the namespace of the copy. A copy has the same text
-     * as its source, so its references name the source's namespace. Doing this on reading covers
-     * every way of copying a configuration, also SQL.
+     * Points the services of a copied server at the namespace of the copy. Reads do this too,
+     * because a copy by SQL or from a file has the text of its source.
      */
     private static JsonObject relocated(Namespace namespace, JsonObject json) {
         if (!(json.members().get(REMOTE) instanceof JsonObject sent)) {

@@ -18,6 +18,7 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -25,6 +26,7 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.OutcomeStages;
+import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.service.memory.MemoryGauge;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.spi.Caller;
@@ -36,6 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Appends changes of configurations and namespaces to the replicated log, after checking that there
@@ -51,6 +54,12 @@ public final class ConfigLog {
      * after every change.
      */
     private static final int TRIM_SLACK = 16;
+
+    /**
+     * Files of skills and prompts are refused above this usage, so that ordinary configurations
+     * always have room.
+     */
+    private static final int ASSETS_MAX_PERCENT = 75;
 
     private final NodeRuntime runtime;
     private final CommandLog log;
@@ -126,12 +135,37 @@ public final class ConfigLog {
     }
 
     private CompletionStage<Void> append(ConfigCommand command, Deadline deadline) {
-        return gauge.admit(
-                command.bytes(),
-                () -> replacedBytes(command),
+        LongSupplier replaced = () -> replacedBytes(command);
+        Supplier<CompletionStage<Void>> appending =
                 () ->
                         OutcomeStages.of(log.append(command, deadline))
-                                .whenComplete((_, _) -> trim()));
+                                .whenComplete((_, _) -> trim());
+        return writesAssetFile(command)
+                ? gauge.admit(
+                        command.bytes(),
+                        replaced,
+                        () -> gauge.limit() / 100 * ASSETS_MAX_PERCENT,
+                        this::noRoomForAssets,
+                        appending)
+                : gauge.admit(command.bytes(), replaced, appending);
+    }
+
+    private static boolean writesAssetFile(ConfigCommand command) {
+        return command instanceof ChangeSet set
+                ? set.steps().stream().anyMatch(ConfigLog::writesAssetFile)
+                : command instanceof Publish publish && AssetName.isFile(publish.key());
+    }
+
+    private Fault noRoomForAssets(long more) {
+        return new Fault.Unavailable(
+                new Phrase(
+                                "no memory for {more} more of skills and prompts, because {used} of {limit} are in use ({key}), and the last {percent} % are reserved for other configurations")
+                        .with("more", MemoryGauge.format(more))
+                        .with("used", MemoryGauge.format(gauge.used()))
+                        .with("limit", MemoryGauge.format(gauge.limit()))
+                        .with("key", limits.key())
+                        .with("percent", 100 - ASSETS_MAX_PERCENT),
+                new Phrase("delete old versions, or give the node a larger heap"));
     }
 
     /** Logs that a requested command is postponed, with the reason. */

@@ -19,8 +19,10 @@ import dev.pharos.server.service.config.edit.ConfigEdit.Replace;
 import dev.pharos.server.service.config.edit.ConfigEdit.Resolved;
 import dev.pharos.server.service.config.edit.ConfigEdit.StopGray;
 import dev.pharos.server.service.layout.AssetName;
+import dev.pharos.server.service.layout.Layout;
 import dev.pharos.server.spi.store.Decryption;
 import dev.pharos.server.state.ConfigStateMachine;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,7 +32,11 @@ import java.util.stream.Stream;
  *
  * <p>The class is thread-safe and never blocks.
  */
-public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachine) {
+public record EditRules(
+        ConfigValidator validator, ConfigStateMachine stateMachine, List<Layout> layouts) {
+    public InternalConfigs internal() {
+        return new InternalConfigs(stateMachine, layouts);
+    }
 
     /**
      * Validates the names, the sizes and the gray rule of an edit. Returns the first error, if any.

@@ -14,11 +14,12 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ConfigChange;
 import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigEdit.Patch;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.namespace.NamespaceService;
 import dev.pharos.server.service.config.transfer.ImportStep.Action;
-import dev.pharos.server.service.layout.AssetName;
+import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
     private static final Phrase STOPPED =
             new Phrase("the import stopped before it reached this configuration");
     private static final Phrase EXISTS = new Phrase("it exists already");
-    private static final Phrase DIFFERS = new Phrase("a different skill or prompt has this name");
+    private static final Phrase DIFFERS = new Phrase("a different {owner} exists already");
 
     /** Decides what an import does with configurations that already exist. */
     public enum ImportPolicy {
@@ -139,13 +140,18 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
         for (ImportStep step : choose(caller, target, entries)) {
             step.edit().ifPresentOrElse(wanted::add, () -> run.reportLeftOut(step));
         }
-        for (int from = 0; from < wanted.size(); from += BATCH) {
-            if (run.isInterrupted || !progress.reached(from, wanted.size())) {
-                wanted.subList(from, wanted.size())
+        List<List<Patch>> units = internal().units(wanted);
+        int written = 0;
+        for (int from = 0; from < units.size(); from += BATCH) {
+            if (run.isInterrupted || !progress.reached(written, wanted.size())) {
+                units.subList(from, units.size()).stream()
+                        .flatMap(List::stream)
                         .forEach(edit -> run.skipped.add(new NotStored(edit.key(), STOPPED)));
                 break;
             }
-            run.publish(wanted.subList(from, Math.min(from + BATCH, wanted.size())));
+            List<List<Patch>> batch = units.subList(from, Math.min(from + BATCH, units.size()));
+            run.publish(batch);
+            written += batch.stream().mapToInt(List::size).sum();
         }
         return run.report();
     }
@@ -213,12 +219,14 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
         Map<ConfigKey, Long> counts =
                 entries.stream().collect(groupingBy(entry -> key(target, entry), counting()));
         List<ImportStep> steps = new ArrayList<>();
-        Set<AssetName> differing = differingAssets(caller, target, entries);
+        Set<InternalConfig> differing = differingOwners(caller, target, entries);
         boolean isAborted = false;
         for (Entry entry : entries) {
             ConfigKey key = key(target, entry);
-            boolean differs =
-                    AssetName.owning(key, entry.metadata()).filter(differing::contains).isPresent();
+            Optional<Phrase> differs =
+                    InternalConfig.of(key, entry.metadata())
+                            .filter(differing::contains)
+                            .map(owner -> DIFFERS.with("owner", owner.phrase()));
             if (isAborted) {
                 steps.add(ImportStep.leavingOut(key, Action.UNREACHED, STOPPED));
             } else if (counts.getOrDefault(key, 0L) > 1) {
@@ -226,28 +234,36 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
                         new Phrase("another configuration in this import has the same name");
                 steps.add(ImportStep.leavingOut(key, Action.REFUSE, reason));
             } else if (target.policy() != ImportPolicy.OVERWRITE
-                    && (differs || exists(caller, key))) {
+                    && (differs.isPresent() || exists(caller, key))) {
                 isAborted = target.policy() == ImportPolicy.ABORT;
                 Action action = isAborted ? Action.STOP : Action.SKIP;
-                steps.add(ImportStep.leavingOut(key, action, differs ? DIFFERS : EXISTS));
+                steps.add(ImportStep.leavingOut(key, action, differs.orElse(EXISTS)));
             } else {
                 steps.add(ImportStep.writing(edit(target, entry), Action.CREATE));
             }
         }
-        return steps;
+        return internal()
+                .keepingWhole(
+                        entries.stream().map(entry -> edit(target, entry)).toList(),
+                        steps,
+                        edit -> preview(caller, edit));
+    }
+
+    private InternalImport internal() {
+        return new InternalImport(configs.editor().rules());
     }
 
     /**
-     * Returns the skills and prompts that exist with other contents. Adding their missing files
-     * would mix two skills, and could publish a draft. An equal part is no conflict, so an import
-     * can complete an interrupted import.
+     * Returns the skills, prompts, MCP servers and agents that exist with other contents. Adding
+     * their missing files would mix two skills, and could publish a draft. An equal part is no
+     * conflict, so an import can complete an interrupted import.
      */
-    private Set<AssetName> differingAssets(Caller caller, Target target, List<Entry> entries) {
+    private Set<InternalConfig> differingOwners(Caller caller, Target target, List<Entry> entries) {
         return entries.stream()
                 .map(entry -> edit(target, entry))
-                .filter(edit -> AssetName.isPart(edit.key()))
+                .filter(edit -> InternalImport.owner(edit).isPresent())
                 .filter(edit -> preview(caller, edit).action() == Action.OVERWRITE)
-                .flatMap(edit -> AssetName.owning(edit.key(), edit.metadata()).stream())
+                .flatMap(edit -> InternalImport.owner(edit).stream())
                 .collect(toSet());
     }
 
@@ -285,22 +301,47 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
             (isSkipped ? skipped : failed).add(new NotStored(key, step.reason().orElseThrow()));
         }
 
-        void publish(List<Patch> batch) {
-            List<CompletableFuture<Void>> published = batch.stream().map(this::publish).toList();
-            for (int i = 0; i < batch.size(); i++) {
-                try {
-                    published.get(i).join();
-                    stored++;
-                } catch (CompletionException e) {
-                    reportRefused(batch.get(i).key(), StageFailures.fault(e).orElseThrow(() -> e));
+        /** Writes single configurations concurrently, and then the larger units one by one. */
+        void publish(List<List<Patch>> batch) {
+            List<List<Patch>> singles = batch.stream().filter(unit -> unit.size() == 1).toList();
+            List<CompletableFuture<Void>> published = singles.stream().map(this::write).toList();
+            for (int i = 0; i < singles.size(); i++) {
+                await(singles.get(i), published.get(i));
+            }
+            batch.stream().filter(unit -> unit.size() > 1).forEach(this::publishInOrder);
+        }
+
+        /** Stops at the first failure, so that no index is written without its files. */
+        private void publishInOrder(List<Patch> unit) {
+            boolean goesOn = !isInterrupted;
+            for (List<Patch> edits : InternalImport.writes(unit)) {
+                if (goesOn) {
+                    goesOn = await(edits, write(edits));
+                } else {
+                    edits.forEach(edit -> skipped.add(new NotStored(edit.key(), STOPPED)));
                 }
             }
         }
 
-        private CompletableFuture<Void> publish(Patch edit) {
+        /** Records the result of a write, and returns whether the write has succeeded. */
+        private boolean await(List<Patch> edits, CompletableFuture<Void> written) {
+            try {
+                written.join();
+                stored += edits.size();
+                return true;
+            } catch (CompletionException e) {
+                Fault fault = StageFailures.fault(e).orElseThrow(() -> e);
+                edits.forEach(edit -> reportRefused(edit.key(), fault));
+                return false;
+            }
+        }
+
+        private CompletableFuture<Void> write(List<Patch> edits) {
             try {
                 var options = new ConfigEditor.Options(target.user(), true);
-                return configs.editor().write(caller, edit, options).toCompletableFuture();
+                return configs.editor()
+                        .write(caller, List.<ConfigEdit>copyOf(edits), options)
+                        .toCompletableFuture();
             } catch (FaultException e) {
                 return CompletableFuture.failedFuture(e);
             }
@@ -338,10 +379,10 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
         }
     }
 
-    private static Patch edit(Target target, Entry entry) {
+    private Patch edit(Target target, Entry entry) {
         return new Patch(
                 key(target, entry),
-                Optional.of(entry.text()),
+                Optional.of(configs.internal().copied(key(target, entry), entry.text())),
                 Optional.of(entry.type()).filter(type -> !type.isEmpty()),
                 Optional.of(entry.encryptedKey()).filter(dataKey -> !dataKey.isEmpty()),
                 entry.metadata(),

@@ -1,0 +1,197 @@
+package dev.pharos.server.api.asset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.server.api.auth.RunningNode;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.bootstrap.node.InMemoryStorage;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that the tools for configurations treat a skill as one thing. */
+final class WholeSkillTest {
+    private static final String SKILLS = "/v3/admin/ai/skills";
+    private static final String CONFIGS = "/v3/admin/cs/config";
+    private static final String GROUP = "skill_enc.706466__enc.302e302e31";
+
+    private final RunningNode node =
+            new RunningNode(
+                    Settings.standard()
+                            .with(SettingKeys.AUTH_ADMIN, false)
+                            .with(SettingKeys.AUTH_CONSOLE, false)
+                            .with(SettingKeys.SKILL_INDEX, true)
+                            .with(SettingKeys.CONFIG_MEMORY, 1_000_000L),
+                    InMemoryStorage.components());
+
+    WholeSkillTest() throws Exception {}
+
+    @BeforeEach
+    void publishAPublicSkill() throws Exception {
+        node.answer("POST", "/v3/admin/core/namespace", "namespaceId=test&namespaceName=test");
+        publish("public", "pdf", "of the source");
+        node.answer("PUT", SKILLS + "/scope", "skillName=pdf&scope=PUBLIC");
+    }
+
+    @AfterEach
+    void close() {
+        node.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void importMakesNothingPublic(boolean exists) throws Exception {
+        if (exists) {
+            publish("test", "pdf", "of the target");
+        }
+        assertThat(exportAndImport("")).contains("\"succCount\":4");
+        assertThat(download("test")).contains("of the source");
+        assertThat(index("test")).doesNotContain("pdf");
+    }
+
+    @Test
+    void cloneOfOneFileCopiesTheWholeSkill() throws Exception {
+        publish("test", "pdf", "of the target");
+        assertThat(cloneToTest("{'configId':%s}".formatted(id("SKILL.md"))))
+                .contains("\"succCount\":4");
+        assertThat(download("test")).contains("of the source").doesNotContain("of the target");
+        assertThat(index("test")).doesNotContain("pdf");
+    }
+
+    @Test
+    void exportOfOneFileContainsTheWholeSkill() throws Exception {
+        assertThat(exportAndImport("ids=" + id("a.md"))).contains("\"succCount\":4");
+    }
+
+    @Test
+    void refusesACloneThatRenamesAFile() {
+        assertThat(cloneToTest("{'configId':%s,'targetDataId':'b.md'}".formatted(id("a.md"))))
+                .startsWith("400 ")
+                .contains("skill pdf");
+    }
+
+    @Test
+    void importsNoIndexWithoutItsFiles() throws Exception {
+        assertThat(exportAndImport("groupName=skill_pdf"))
+                .contains("\"succCount\":0", "skill pdf needs");
+        assertThat(download("test")).startsWith("404 ");
+    }
+
+    @Test
+    void importsNoFileIntoAPublishedVersion() throws Exception {
+        publish("test", "pdf", "of the target");
+        assertThat(exportAndImport("dataId=a.md"))
+                .contains("\"succCount\":0", "a published version of skill pdf");
+        assertThat(download("test")).contains("of the target");
+    }
+
+    @ParameterizedTest
+    @CsvSource({GROUP + ",a.md", "skill_pdf,skill_index.json", "skill_pdf,pharos_state.json"})
+    void consoleRefusesToRemoveAPart(String group, String dataId) {
+        assertThat(
+                        node.answer(
+                                "DELETE",
+                                "/v3/console/cs/config?groupName=" + group + "&dataId=" + dataId,
+                                ""))
+                .startsWith("400 ")
+                .contains("skill pdf", SKILLS);
+        assertThat(download("public")).contains("of the source");
+    }
+
+    @Test
+    void reportsADamagedSkillAndServesTheOthers() throws Exception {
+        publish("public", "intact", "x");
+        node.answer("PUT", SKILLS + "/scope", "skillName=intact&scope=PUBLIC");
+        node.answer("DELETE", CONFIGS + "?dataId=a.md&groupName=" + GROUP, "");
+
+        assertThat(index("public")).contains("intact").doesNotContain("pdf");
+        await().untilAsserted(
+                        () ->
+                                assertThat(node.answer("GET", "/actuator/health", ""))
+                                        .contains("ai-entry-damaged"));
+    }
+
+    @Test
+    void removesASkillWhoseIndexDoesNotParse() {
+        node.publish("skill_pdf", "skill_index.json", "{");
+        assertThat(node.answer("DELETE", SKILLS + "?skillName=pdf", "")).startsWith("200 ");
+        assertThat(node.answer("GET", CONFIGS + "/list", "")).contains("\"totalCount\":0");
+    }
+
+    @Test
+    void leavesMemoryForOrdinaryConfigurations() throws Exception {
+        List<String> answers = new ArrayList<>();
+        for (int i = 0; i < 30; i++) {
+            answers.add(publish("public", "s" + i, "x".repeat(40_000)));
+        }
+        assertThat(answers.getLast()).contains("reserved for other configurations");
+
+        node.publish("g", "app", "x".repeat(60_000));
+        assertThat(node.read("g", "app")).hasSize(60_000);
+        assertThat(node.answer("POST", SKILLS + "/offline", "skillName=s0&version=0.0.1"))
+                .startsWith("200 ");
+    }
+
+    @Test
+    void ignoresTheIdsOfAnotherNamespace() throws Exception {
+        String query = "namespaceId=test&ids=" + id("a.md");
+        assertThat(node.answer("GET", CONFIGS + "/export?" + query, "")).doesNotContain("a.md");
+        node.answer("DELETE", CONFIGS + "/batch?" + query, "");
+        assertThat(download("public")).contains("of the source");
+    }
+
+    /** Returns the answer to the upload. */
+    private String publish(String namespace, String name, String text) throws Exception {
+        String main = "---\nname: " + name + "\ndescription: any\n---\n";
+        String answer =
+                node.upload(
+                                SKILLS + "/upload?namespaceId=" + namespace,
+                                SkillEndpointsTest.zip(Map.of("SKILL.md", main, "a.md", text)))
+                        .body();
+        node.answer("POST", SKILLS + "/submit", "skillName=" + name + "&namespaceId=" + namespace);
+        return answer;
+    }
+
+    /** Returns the zip file as text. Its files are not compressed. */
+    private String download(String namespace) {
+        return node.answer("GET", "/v3/client/ai/skills?name=pdf&namespaceId=" + namespace, "");
+    }
+
+    private String index(String namespace) {
+        return node.answer(
+                "GET", "/registry/" + namespace + "/.well-known/agent-skills/index.json", "");
+    }
+
+    private String id(String dataId) {
+        return Json.parse(
+                        node.answer(
+                                        "GET",
+                                        CONFIGS + "?groupName=" + GROUP + "&dataId=" + dataId,
+                                        "")
+                                .substring(4))
+                .object("data")
+                .orElseThrow()
+                .text("id", "");
+    }
+
+    private String cloneToTest(String selected) {
+        return node.answer(
+                "POST",
+                CONFIGS + "/clone?namespaceId=test&policy=OVERWRITE",
+                "[" + selected.replace('\'', '"') + "]");
+    }
+
+    private String exportAndImport(String query) throws Exception {
+        byte[] zip = node.askForBytes("GET", CONFIGS + "/export?" + query, "").body();
+        return node.upload(CONFIGS + "/import?namespaceId=test&policy=OVERWRITE", zip).body();
+    }
+}

@@ -1,0 +1,195 @@
+package dev.pharos.server.service.config.edit;
+
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.core.review.ConfigChange.Version;
+import dev.pharos.server.service.layout.InternalConfig;
+import dev.pharos.server.service.layout.Layout;
+import dev.pharos.server.service.layout.Layout.Reference;
+import dev.pharos.server.state.ConfigStateMachine;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Knows which configurations together store a skill, a prompt, an MCP server or an agent. Such an
+ * object is the <i>owner</i> of its configurations, and these configurations are its <i>parts</i>.
+ *
+ * <p>The class checks no permissions. It is thread-safe, and may block while it parses contents.
+ */
+public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
+    /** Returns the parts of each owner in a namespace. */
+    public Map<InternalConfig, List<Configuration>> in(Namespace namespace) {
+        Map<InternalConfig, List<Configuration>> parts = new LinkedHashMap<>();
+        for (Configuration config : stored.formal(namespace).byId().values()) {
+            InternalConfig.of(config)
+                    .ifPresent(
+                            owner ->
+                                    parts.computeIfAbsent(owner, _ -> new ArrayList<>())
+                                            .add(config));
+        }
+        return parts;
+    }
+
+    /** Returns the parts that a selection lacks to contain each of its owners whole. */
+    public List<Configuration> lacking(List<Configuration> selection) {
+        Map<Namespace, Map<InternalConfig, List<Configuration>>> unselected = new HashMap<>();
+        Map<ConfigKey, Configuration> lacking = new TreeMap<>();
+        for (Configuration config : selection) {
+            InternalConfig.of(config)
+                    .map(
+                            owner ->
+                                    unselected
+                                            .computeIfAbsent(config.key().namespace(), this::in)
+                                            .remove(owner))
+                    .orElse(List.of())
+                    .forEach(part -> lacking.put(part.key(), part));
+        }
+        selection.forEach(config -> lacking.remove(config.key()));
+        return List.copyOf(lacking.values());
+    }
+
+    /** Returns the text that a copy must have at its destination. See {@link Layout#copied}. */
+    public String copied(ConfigKey destination, String text) {
+        String copy = text;
+        for (Layout layout : layouts) {
+            copy = layout.copied(destination, copy, find(destination));
+        }
+        return copy;
+    }
+
+    /** Returns the parts that a version of a part lists. */
+    public List<ConfigKey> listedIn(ConfigKey key, Version version) {
+        return references(key, version, this::find).orElse(List.of()).stream()
+                .map(Reference::key)
+                .toList();
+    }
+
+    /** Returns the parts of one stored owner that are missing or do not parse. */
+    public Set<ConfigKey> damaged(List<Configuration> parts) {
+        return damaged(parts, Map.of());
+    }
+
+    private Set<ConfigKey> damaged(
+            List<Configuration> parts, Map<ConfigKey, Optional<Version>> changes) {
+        Function<ConfigKey, Optional<Version>> after = key -> changes.getOrDefault(key, find(key));
+        Set<ConfigKey> keys = new TreeSet<>(changes.keySet());
+        parts.forEach(part -> keys.add(part.key()));
+        Set<ConfigKey> damaged = new TreeSet<>();
+        for (ConfigKey key : keys) {
+            Optional<List<Reference>> listed =
+                    after.apply(key)
+                            .map(version -> references(key, version, after))
+                            .orElse(Optional.of(List.of()));
+            if (listed.isEmpty()) {
+                damaged.add(key);
+            }
+            for (Reference one : listed.orElse(List.of())) {
+                if ((one.isRequired() || changes.containsKey(one.key()))
+                        && after.apply(one.key()).isEmpty()) {
+                    damaged.add(one.key());
+                }
+            }
+        }
+        return damaged;
+    }
+
+    /**
+     * Throws a {@code FailedPrecondition} fault if changes would damage an owner.
+     *
+     * @param changes the new version of each configuration, or empty for a removal
+     */
+    public void requireWhole(Map<ConfigKey, Optional<Version>> changes) {
+        Map<Namespace, Map<InternalConfig, Map<ConfigKey, Optional<Version>>>> byOwner =
+                new HashMap<>();
+        changes.forEach(
+                (key, after) ->
+                        find(key)
+                                .or(() -> after)
+                                .flatMap(version -> InternalConfig.of(key, version.metadata()))
+                                .ifPresent(
+                                        owner ->
+                                                byOwner.computeIfAbsent(
+                                                                key.namespace(),
+                                                                _ -> new HashMap<>())
+                                                        .computeIfAbsent(
+                                                                owner, _ -> new HashMap<>())
+                                                        .put(key, after)));
+        byOwner.forEach(
+                (namespace, owners) -> {
+                    var parts = in(namespace);
+                    owners.forEach(
+                            (owner, own) ->
+                                    FaultException.throwIfPresent(
+                                            check(
+                                                    owner,
+                                                    parts.getOrDefault(owner, List.of()),
+                                                    own)));
+                });
+    }
+
+    /**
+     * Returns an error if changes of one owner would cause new damage. Existing damage does not
+     * count, so that it can be repaired in steps.
+     */
+    public Optional<Fault> check(
+            InternalConfig owner,
+            List<Configuration> parts,
+            Map<ConfigKey, Optional<Version>> changes) {
+        Set<ConfigKey> damaged = damaged(parts, changes);
+        damaged.removeAll(damaged(parts));
+        // No part lists an index, so the references do not show that an index is removed without
+        // its versions.
+        if (changes.values().stream().allMatch(Optional::isEmpty)
+                && !parts.stream().map(Configuration::key).allMatch(changes::containsKey)) {
+            parts.stream()
+                    .filter(part -> changes.containsKey(part.key()))
+                    .filter(part -> !listedIn(part.key(), Version.of(part)).isEmpty())
+                    .forEach(part -> damaged.add(part.key()));
+        }
+        return damaged.stream()
+                .findFirst()
+                .map(
+                        key ->
+                                new Fault.FailedPrecondition(
+                                        new Phrase("configuration"),
+                                        key,
+                                        new Phrase(
+                                                        "{owner} needs this configuration, which would be missing or invalid. To change or delete {owner}, {remedy}")
+                                                .with("owner", owner.phrase())
+                                                .with("remedy", owner.remedy())));
+    }
+
+    private Optional<List<Reference>> references(
+            ConfigKey key, Version version, Function<ConfigKey, Optional<Version>> others) {
+        // A content that this node cannot decrypt has its own finding.
+        if (!version.content().isReadable()) {
+            return Optional.of(List.of());
+        }
+        List<Reference> all = new ArrayList<>();
+        for (Layout layout : layouts) {
+            Optional<List<Reference>> found = layout.references(key, version, others);
+            if (found.isEmpty()) {
+                return found;
+            }
+            all.addAll(found.get());
+        }
+        return Optional.of(all);
+    }
+
+    /** Returns the stored main version of a configuration. */
+    public Optional<Version> find(ConfigKey key) {
+        return stored.formal(key).map(Version::of);
+    }
+}

@@ -1,0 +1,35 @@
+package dev.pharos.server.service.layout;
+
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.review.ConfigChange.Version;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The stored form of skills and prompts, of MCP servers, or of agents. The methods may block. */
+public interface Layout {
+    /**
+     * A configuration that another configuration lists, such as a file in the index of a skill.
+     *
+     * @param isRequired false if Nacos may list the configuration without storing it
+     */
+    record Reference(ConfigKey key, boolean isRequired) {}
+
+    /**
+     * Returns the references in a configuration, or empty if its content does not parse. A
+     * configuration of another layout has no references.
+     *
+     * @param others finds the other configurations of the namespace
+     */
+    Optional<List<Reference>> references(
+            ConfigKey key, Version version, Function<ConfigKey, Optional<Version>> others);
+
+    /**
+     * Returns the text that a copy must have at its destination.
+     *
+     * @param replaced the version that the copy replaces
+     */
+    default String copied(ConfigKey destination, String text, Optional<Version> replaced) {
+        return text;
+    }
+}
