@@ -31,8 +31,13 @@ CATALOGUE=${BIN:-bin}/translations/$LANGUAGE_CODE.po
 translate() {
     [ "$LANGUAGE_CODE" != en ] || { say "$1"; return; }
     TEXT=$1 LC_ALL=C awk '
-        function finish() { if (part["msgid"] == ENVIRON["TEXT"]) found = part["msgstr"]; split("", part) }
-        /^$/ { finish() }
+        function finish() {
+            if (part["msgid"] == ENVIRON["TEXT"] && !part["fuzzy"]) found = part["msgstr"]
+            split("", part); keyword = ""
+        }
+        { sub(/^\357\273\277/, ""); sub(/[ \t\r]+$/, "") }
+        /^$/ || (keyword == "msgstr" && /^(#|msgid)/) { finish() }
+        /^#,.*fuzzy/ { part["fuzzy"] = 1 }
         /^msg/ { keyword = $1 }
         /^(msg[a-z]* )?"/ {
             sub(/^[^"]*"/, ""); sub(/"$/, ""); gsub(/\\n/, "\n"); gsub(/\\"/, "\"")

@@ -77,6 +77,24 @@ final class ScriptMessagesTest {
     }
 
     @Test
+    void readsACatalogueAsGettextDoes(@TempDir Path folder) throws IOException {
+        String catalogue =
+                "\ufeffmsgid 'a'\nmsgstr 'A' \n#, fuzzy\nmsgid 'b'\nmsgstr 'B'\n\nmsgid 'c'\nmsgstr 'C'\n";
+        Files.writeString(
+                Files.createDirectory(folder.resolve("translations")).resolve("de.po"),
+                catalogue.replace('\'', '"').replace("\n", "\r\n"));
+        ProcessBuilder shell =
+                new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        ". \"$0\"; translate a; translate b; translate c",
+                        TOP.resolve("bin/common.sh").toString());
+        shell.environment().putAll(Map.of("BIN", folder.toString(), "PHAROS_LANGUAGE", "de"));
+
+        assertThat(shell.start().inputReader().lines()).containsExactly("A", "b", "C");
+    }
+
+    @Test
     void eachCatalogueTranslatesExactlyTheTextsOfTheScripts() throws IOException {
         List<String> texts = calls().stream().map(Map.Entry::getKey).distinct().toList();
         try (Stream<Path> files = Files.list(TOP.resolve("bin/translations"))) {
