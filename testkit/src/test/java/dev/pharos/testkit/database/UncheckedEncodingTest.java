@@ -47,7 +47,9 @@ final class UncheckedEncodingTest {
                     "INSERT INTO group_capacity (group_id)"
                             + " VALUES (convert_from('\\xd6d0', 'SQL_ASCII'))");
 
-            assertThat(Databases.inspect(settings).toString()).contains("not valid UTF-8");
+            assertThat(Databases.inspect(settings).toString())
+                    .contains(
+                            "not valid UTF-8 in config_info", "not valid UTF-8 in his_config_info");
             try (StorageNode node = StorageNode.start(settings)) {
                 assertThat(node.text("good")).isEqualTo(VALID);
                 assertThat(INVALID).allMatch(hex -> node.view(hex).isEmpty());
@@ -61,6 +63,15 @@ final class UncheckedEncodingTest {
                                                                 one.contains(ROW)
                                                                         && one.endsWith(": 5")));
 
+                await().untilAsserted(
+                                () ->
+                                        assertThat(node.findings().now())
+                                                .extracting(Finding::cause)
+                                                .anyMatch(
+                                                        one ->
+                                                                one.contains(
+                                                                        "nid=2 of the table his_config_info")));
+                server.run("nacos", "UPDATE his_config_info SET src_user = ''");
                 server.run("nacos", "UPDATE config_info SET content = 'fixed' WHERE id = 2");
                 server.run("nacos", "DELETE FROM config_info WHERE id BETWEEN 3 AND 6");
                 server.run("nacos", "DELETE FROM group_capacity");

@@ -674,6 +674,12 @@ public enum FindingKind {
                     + "Rows in this state: {count}",
             "convert the row to UTF-8 with SQL, or delete it"),
 
+    VERSION_UNREADABLE(
+            WARNING,
+            CLUSTER,
+            "the row {row} of the table {place} is not valid UTF-8, so the history does not show that version.\n"
+                    + "Rows in this state: {count}",
+            "delete the row, or convert it to UTF-8 with SQL. A node shows a converted row after its next start"),
     ROWS_LEFT_OVER(
             WARNING,
             CLUSTER,

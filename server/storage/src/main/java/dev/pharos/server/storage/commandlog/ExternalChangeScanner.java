@@ -75,6 +75,7 @@ final class ExternalChangeScanner implements AutoCloseable {
     private Set<TableComparison.Item> missing = Set.of();
 
     private List<Findings.Finding> ofNacos33 = List.of();
+    private Optional<UnreadableRows> unreadableHistory = Optional.empty();
     private int unconfirmedScans;
     private long contentNanos;
     private boolean hasComparedContent;
@@ -184,6 +185,7 @@ final class ExternalChangeScanner implements AutoCloseable {
                 || ofNacos33.stream().anyMatch(one -> one.kind() == FindingKind.ROWS_LEFT_OVER)) {
             reportOfNacos33(now);
         }
+        checkHistory(now, depth);
     }
 
     private void report(List<UnreadableRows> unreadable) {
@@ -197,6 +199,29 @@ final class ExternalChangeScanner implements AutoCloseable {
                             .with("count", rows.count()));
         }
         clean.forEach(table -> findings.withdraw(FindingKind.ROW_UNREADABLE, table));
+    }
+
+    /**
+     * Reports unreadable former versions. Reads the whole history only in a full scan, and after a
+     * repair.
+     */
+    private void checkHistory(Session now, TableComparison.Depth depth) throws SQLException {
+        if (depth != TableComparison.Depth.CONTENT && unreadableHistory.isEmpty()) {
+            return;
+        }
+        if (unreadableHistory.isEmpty() || unreadableHistory.get().isFirstRepaired(now)) {
+            unreadableHistory =
+                    UnreadableRows.in(UnreadableRows.HISTORY, now, TableColumns.read(now));
+        }
+        now.rollback();
+        unreadableHistory.ifPresentOrElse(
+                rows ->
+                        findings.report(
+                                FindingKind.VERSION_UNREADABLE
+                                        .at(rows.table())
+                                        .with("row", rows.first())
+                                        .with("count", rows.count())),
+                () -> findings.withdraw(FindingKind.VERSION_UNREADABLE, UnreadableRows.HISTORY));
     }
 
     private void reportOfNacos33(Session now) throws SQLException {

@@ -69,6 +69,8 @@ final class OddRowSearch {
             findDuplicateUsers();
         }
         UnreadableRows.find(session, columns).forEach(rows -> found.add(describe(rows)));
+        UnreadableRows.in(UnreadableRows.HISTORY, session, columns)
+                .ifPresent(rows -> found.add(describe(rows)));
         Sequences.lagging(session).forEach(sequence -> found.add(describe(sequence)));
         if (columns.has("permissions")) {
             findExpressions();
