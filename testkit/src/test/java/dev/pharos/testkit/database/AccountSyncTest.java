@@ -67,6 +67,36 @@ final class AccountSyncTest {
         return NodeProcess.start(folder.resolve(name), flags.toArray(String[]::new));
     }
 
+    @Test
+    void listsTheChangesThatARestoreDrops() {
+        addUser("ann", HASHER.hash("of-ann"), "ROLE_ADMIN");
+        addUser("bob", HASHER.hash("of-bob"));
+        try (NodeProcess node = node("restored")) {
+            String data = "--data=" + node.folder().resolve("data");
+            String backup = folder.resolve("backup").toString();
+            await().until(
+                            () -> Cli.run("user", "list", data).text(),
+                            seen -> seen.contains("ROLE_ADMIN"));
+            Cli.run("backup", backup, data);
+            server.kill();
+            try {
+                assertThat(Cli.run("user", "remove", "bob", data).text()).contains("removed");
+                node.stop();
+            } finally {
+                server.restart();
+            }
+
+            assertThat(Cli.run("restore", backup, "--force", "--keep-database", data).text())
+                    .contains("Its log then lists");
+            node.restart();
+
+            await().untilAsserted(
+                            () ->
+                                    assertThat(node.output())
+                                            .contains("former state back: remove user bob"));
+        }
+    }
+
     private static HttpResponse<String> login(Curl curl, String user, String password) {
         return curl.send("POST", "/v1/auth/login", "username", user, "password", password);
     }

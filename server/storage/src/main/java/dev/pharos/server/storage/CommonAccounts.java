@@ -2,6 +2,7 @@ package dev.pharos.server.storage;
 
 import dev.pharos.core.access.AccessView;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * A local file with the user accounts as they were after the last sync between the database and the
@@ -15,4 +16,12 @@ public interface CommonAccounts {
      * Returns the accounts that were saved last. Returns no accounts if the file does not exist.
      */
     AccessView load() throws IOException;
+
+    /**
+     * Returns the accounts that a restore with {@code --keep-database} has dropped, and forgets
+     * them.
+     */
+    default Optional<AccessView> takeDropped() throws IOException {
+        return Optional.empty();
+    }
 }

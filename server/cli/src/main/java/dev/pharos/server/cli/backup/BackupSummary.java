@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.backup;
 
+import dev.pharos.core.access.AccessView;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.Phrase;
@@ -30,6 +31,7 @@ record BackupSummary(
         List<HistoryRow> unreadable,
         List<Safeguard> safeguards,
         boolean hasApiTokens,
+        AccessView accounts,
         List<Link> linksWithLogin) {
     /**
      * Reads and checks a whole backup.
@@ -50,6 +52,7 @@ record BackupSummary(
                     NodeSnapshotSource.unreadable(folder),
                     NodeSnapshotSource.safeguards(folder),
                     NodeSnapshotSource.hasApiTokens(folder),
+                    NodeSnapshotSource.accounts(folder),
                     NodeSnapshotSource.linksWithLogin(folder));
         } finally {
             FileUtils.delete(folder);

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.backup;
 
+import dev.pharos.core.access.AccessView;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
@@ -36,8 +37,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -50,6 +53,7 @@ public final class OfflineNode implements AutoCloseable {
     private final Deque<Closeable> closing = new ArrayDeque<>();
     private final OptionalLong omittedEntries;
     private final BackupSource backups;
+    private @Nullable StateMachines loaded;
 
     /** Reads the settings of the node, or returns empty if the database must not be used. */
     public interface DatabaseChoice {
@@ -84,12 +88,12 @@ public final class OfflineNode implements AutoCloseable {
                             : OptionalLong.of(OfflineLogCopy.write(own, log, id, whole));
             RaftSettings raft = ComponentSettings.standard().raft(log, id);
             DurableStorage.Factory storage = () -> DataFolderStorage.open(raft, Optional.empty());
-            Optional<LoadedSettings> loaded = database.read();
-            if (loaded.isPresent()) {
+            Optional<LoadedSettings> settings = database.read();
+            if (settings.isPresent()) {
                 Findings ignored = new FindingRegistry();
                 storage =
                         new DatabaseStorage.Options(
-                                        loaded.get(),
+                                        settings.get(),
                                         folder.path(),
                                         policy,
                                         ignored,
@@ -121,6 +125,7 @@ public final class OfflineNode implements AutoCloseable {
         state.announceChanges(false);
         DurableLog log = storage.start(runtime, state, LogMeter.fresh());
         closing.push(log.commands()::close);
+        loaded = state;
         return log;
     }
 
@@ -134,6 +139,10 @@ public final class OfflineNode implements AutoCloseable {
             backup.writeTo(out);
             return omittedEntries;
         }
+    }
+
+    AccessView accounts() {
+        return Objects.requireNonNull(loaded).snapshot().toCompletableFuture().join().access();
     }
 
     @Override

@@ -1,13 +1,16 @@
 package dev.pharos.server.cli.backup;
 
+import dev.pharos.core.access.AccessView;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.backup.BackupRestorer;
 import dev.pharos.server.backup.PendingRestore;
+import dev.pharos.server.bootstrap.storage.CommonAccountsFile;
 import dev.pharos.server.cli.options.DataFolderOption;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.spi.PhrasedException;
+import dev.pharos.server.storage.ConflictPolicy;
 import dev.pharos.server.storage.RestorePolicy;
 import dev.pharos.server.text.ShellWords;
 import java.io.IOException;
@@ -70,7 +73,16 @@ public final class RestoreCli implements Callable<Integer> {
         }
         try (DataFolder folder = openFolder()) {
             RestorePolicy policy = policy(folder);
+            Optional<AccessView> dropped =
+                    policy == RestorePolicy.KEEP
+                            ? Optional.of(accountsIn(folder).orElse(backupSummary.accounts()))
+                            : Optional.empty();
             Optional<Path> aside = BackupRestorer.restoreTo(folder, file, force, policy);
+            if (dropped.isPresent()) {
+                new CommonAccountsFile(DataFolder.commonAccounts(folder.path()))
+                        .dropped()
+                        .save(dropped.get());
+            }
             backupSummary.print(
                     format,
                     new Phrase("restored into {folder} from {file}")
@@ -95,9 +107,7 @@ public final class RestoreCli implements Callable<Integer> {
                         new Phrase(
                                 "the users, roles and permissions of the backup were not restored."
                                         + " At its next start, the node reads the accounts from the"
-                                        + " database instead. Account changes that were made while"
-                                        + " the database was down are lost, so check the accounts"
-                                        + " with pharos user list"));
+                                        + " database instead. Its log then lists each account that differs from the former state"));
             } else if (keepsDatabase) {
                 format.note(
                         new Phrase(
@@ -147,6 +157,27 @@ public final class RestoreCli implements Callable<Integer> {
                                             + " then run this command again)")
                             .with("folder", data.path()),
                     e);
+        }
+    }
+
+    /**
+     * Returns the accounts in the data that the restore replaces. They include the changes that the
+     * database has missed during an outage.
+     */
+    private Optional<AccessView> accountsIn(DataFolder folder) throws IOException {
+        if (!force || !folder.hasData()) {
+            return Optional.empty();
+        }
+        try (var node =
+                new OfflineNode(folder, /* whole= */ true, Optional::empty, ConflictPolicy.STOP)) {
+            return Optional.of(node.accounts()).filter(accounts -> !accounts.users().isEmpty());
+        } catch (IOException | RuntimeException damaged) {
+            // A damaged folder is a common reason for a restore, so it must not stop the restore.
+            format.note(
+                    new Phrase(
+                                    "the accounts in the previous data cannot be read, so the node will compare the database with the backup: {reason}")
+                            .with("reason", Phrase.messageOf(damaged)));
+            return Optional.empty();
         }
     }
 

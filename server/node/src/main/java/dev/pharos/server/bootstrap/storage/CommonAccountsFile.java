@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * The file that records which accounts exist both in the cluster and in the database. It uses the
  * format of snapshots.
  */
-record CommonAccountsFile(Path path) implements CommonAccounts {
+public record CommonAccountsFile(Path path) implements CommonAccounts {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final ChecksummedFile.Kind KIND =
             new ChecksummedFile.Kind(
@@ -67,5 +67,17 @@ record CommonAccountsFile(Path path) implements CommonAccounts {
                     e.getMessage());
             return AccessView.EMPTY;
         }
+    }
+
+    /** Returns a second file, for the accounts that a restore has dropped. */
+    public CommonAccountsFile dropped() {
+        return new CommonAccountsFile(path.resolveSibling(path.getFileName() + "-before-restore"));
+    }
+
+    @Override
+    public Optional<AccessView> takeDropped() throws IOException {
+        AccessView accounts = dropped().load();
+        Files.deleteIfExists(dropped().path);
+        return Optional.of(accounts).filter(one -> !one.users().isEmpty());
     }
 }

@@ -44,6 +44,22 @@ public final class AccountRestore {
     }
 
     /**
+     * Logs each change that would turn the accounts of the database into the accounts that a
+     * restore has dropped.
+     */
+    static void logLost(AccessView dropped, NacosAccounts.Accounts found) {
+        Map<AccountItem, String> there = AccountItem.of(found.users(), found.permissions());
+        Map<AccountItem, String> former =
+                AccountItem.of(dropped.users().values(), dropped.permissions().values());
+        AccessView ofDatabase = AccountItem.toView(there);
+        for (AccountItem.Change change : AccountItem.changes(there, former, there)) {
+            LOG.warn(
+                    "an account differs after the restore; to get its former state back: {}",
+                    change.command(ofDatabase, 0).change());
+        }
+    }
+
+    /**
      * Counts the users, passwords, roles and permissions that are in the backup but no longer in
      * the database. A restore would bring them back. Blocks the caller.
      *

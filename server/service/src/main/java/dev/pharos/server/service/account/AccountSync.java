@@ -162,6 +162,11 @@ public final class AccountSync {
             if (found.isEmpty()) {
                 missing = Set.of();
             } else if (isSettled(found.get())) {
+                if (isFirst) {
+                    nacosAccounts
+                            .takeDropped()
+                            .ifPresent(dropped -> AccountRestore.logLost(dropped, found.get()));
+                }
                 exchange(tables, found.get());
             } else {
                 return true;

@@ -25,6 +25,12 @@ public interface NacosAccounts {
     void rememberCommon(AccessView common) throws IOException;
 
     /**
+     * Returns the accounts that a restore with {@code --keep-database} has dropped, and forgets
+     * them.
+     */
+    Optional<AccessView> takeDropped() throws IOException;
+
+    /**
      * The rows of the account tables.
      *
      * @param hasPermissions whether the database has a table for permissions. Nacos 1.1 has no such

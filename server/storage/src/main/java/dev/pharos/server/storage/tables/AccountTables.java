@@ -52,6 +52,11 @@ public record AccountTables(Connector connector, CommonAccounts file, BooleanSup
     }
 
     @Override
+    public Optional<AccessView> takeDropped() throws IOException {
+        return file.takeDropped();
+    }
+
+    @Override
     public Optional<Exchange> open() throws IOException {
         if (isHeld.getAsBoolean()) {
             throw new PhrasedException(

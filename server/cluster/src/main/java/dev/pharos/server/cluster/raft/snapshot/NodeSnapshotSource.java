@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.raft.snapshot;
 
+import dev.pharos.core.access.AccessView;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.link.Link;
@@ -121,6 +122,20 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subj
     /** Returns whether the snapshot in a folder contains API tokens. */
     public static boolean hasApiTokens(Path folder) throws IOException {
         return !find(folder, part -> part.access().tokens().values()).isEmpty();
+    }
+
+    /** Returns the users and the permissions of the snapshot in a folder. */
+    public static AccessView accounts(Path folder) throws IOException {
+        AccessView all = AccessView.EMPTY;
+        for (AccessView part : find(folder, one -> List.of(one.access()))) {
+            for (var user : part.users().values()) {
+                all = all.with(user);
+            }
+            for (var permission : part.permissions().values()) {
+                all = all.with(permission);
+            }
+        }
+        return all;
     }
 
     /** Returns the links of the snapshot in a folder that log in to their other side. */
