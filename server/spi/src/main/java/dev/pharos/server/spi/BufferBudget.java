@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * Limits the memory that callers make this node hold for one purpose, such as HTTP requests. Each
@@ -26,6 +27,11 @@ public final class BufferBudget {
     /** One caller may hold 1/n of the free reserve. With an unused reserve, that is 64 KiB. */
     private static final int RESERVE_SHARE = 128;
 
+    /**
+     * A budget may use this much even if the heap is full, so that no kind of caller is shut out.
+     */
+    public static final long GUARANTEED_BYTES = Runtime.getRuntime().maxMemory() / 32;
+
     private final String name;
     private final Phrase contents;
     private final String key;
@@ -37,6 +43,9 @@ public final class BufferBudget {
 
     /** The group whose limit has caused the latest refusal, or empty if the own limit has. */
     private volatile Optional<Group> fullGroup = Optional.empty();
+
+    private volatile LongSupplier freeHeap = () -> Long.MAX_VALUE;
+    private volatile boolean isRefusedByHeap;
 
     private final AtomicLong refusals = new AtomicLong();
 
@@ -64,6 +73,14 @@ public final class BufferBudget {
         return new Holding(new AtomicLong());
     }
 
+    /**
+     * Makes this budget refuse large holdings while the node's data and buffers together leave no
+     * free bytes.
+     */
+    public void limitTo(LongSupplier freeBytes) {
+        freeHeap = freeBytes;
+    }
+
     public String name() {
         return name;
     }
@@ -89,6 +106,12 @@ public final class BufferBudget {
 
     /** Names the limit that has caused the latest refusal. */
     public Phrase reachedLimit() {
+        if (isRefusedByHeap) {
+            return new Phrase(
+                            "it has no memory for more {contents}, because data and buffers together fill the heap (set by {key})")
+                    .with("contents", contents)
+                    .with("key", HEAP_KEY);
+        }
         Optional<Group> group = fullGroup;
         return new Phrase("it has no memory for more {contents} (limit: {limit} MB, set by {key})")
                 .with("contents", group.map(full -> full.contents).orElse(contents))
@@ -113,9 +136,12 @@ public final class BufferBudget {
                 fitsOwn
                         ? groups.stream().filter(group -> !fitsIn(group, bytes)).findFirst()
                         : Optional.empty();
-        if (fitsOwn && full.isEmpty()) {
+        boolean fitsLimits = fitsOwn && full.isEmpty();
+        if (fitsLimits
+                && (used == bytes || used <= GUARANTEED_BYTES || freeHeap.getAsLong() >= 0)) {
             return true;
         }
+        isRefusedByHeap = fitsLimits;
         fullGroup = full;
         refusals.incrementAndGet();
         return false;

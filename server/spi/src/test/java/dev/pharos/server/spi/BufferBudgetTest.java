@@ -7,6 +7,7 @@ import dev.pharos.server.spi.BufferBudget.Holding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,22 @@ final class BufferBudgetTest {
         assertThat(kept(first.sibling()).resize(MAX / 2)).isFalse();
         assertThat(budget.overload().message())
                 .contains("overloaded", "more tests (limit: 1 MB, set by a.key)");
+    }
+
+    @Test
+    void refusesLargeHoldingsWhileDataFillsTheHeap() {
+        BufferBudget large = BufferBudget.ofHeap("test", Phrase.of("tests"), 2);
+        long step = BufferBudget.GUARANTEED_BYTES;
+        AtomicLong besideData = new AtomicLong();
+        large.limitTo(() -> besideData.get() - large.used());
+
+        assertThat(large.holding().resize(step)).isTrue();
+        assertThat(large.holding().resize(step)).isFalse();
+        assertThat(large.overload().message()).contains("fill the heap");
+        assertThat(large.holding().resize(1000)).as("a small request").isTrue();
+
+        besideData.set(3 * step);
+        assertThat(large.holding().resize(step)).isTrue();
     }
 
     @Test

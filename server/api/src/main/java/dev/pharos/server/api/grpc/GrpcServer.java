@@ -160,6 +160,11 @@ public final class GrpcServer implements AutoCloseable {
         return context.unreadBytes().used();
     }
 
+    /** Makes large messages also wait while the heap has no free bytes. */
+    public void limitUnreadTo(LongSupplier freeBytes) {
+        context.unreadBytes().limitTo(freeBytes);
+    }
+
     /** Returns the limit above which large messages wait until clients have read others. */
     public long unreadMaxBytes() {
         return context.limits().outbound().unreadMaxBytes();

@@ -1,8 +1,10 @@
 package dev.pharos.server.api.grpc;
 
+import dev.pharos.server.spi.BufferBudget;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * Limits the memory for messages that were written to clients but have not been read yet. All
@@ -25,6 +27,7 @@ final class UnreadBytes {
     private final AtomicLong bytes = new AtomicLong();
     private final WaitingQueue large;
     private final WaitingQueue longest;
+    private volatile LongSupplier freeHeap = () -> Long.MAX_VALUE;
 
     private record PendingWrite(GrpcConnection connection, int aboutBytes, Runnable work) {}
 
@@ -41,7 +44,17 @@ final class UnreadBytes {
     }
 
     boolean isFull() {
-        return bytes.get() >= large.maxBytes();
+        return !hasRoom(large);
+    }
+
+    void limitTo(LongSupplier freeBytes) {
+        freeHeap = freeBytes;
+    }
+
+    private boolean hasRoom(WaitingQueue queue) {
+        long unread = bytes.get();
+        return unread < queue.maxBytes()
+                && (unread <= BufferBudget.GUARANTEED_BYTES || freeHeap.getAsLong() >= 0);
     }
 
     boolean isAwaited() {
@@ -67,7 +80,7 @@ final class UnreadBytes {
     }
 
     private void runPending(WaitingQueue queue) {
-        while (!queue.writes().isEmpty() && bytes.get() < queue.maxBytes()) {
+        while (!queue.writes().isEmpty() && hasRoom(queue)) {
             PendingWrite write = queue.writes().poll();
             if (write == null) {
                 return;

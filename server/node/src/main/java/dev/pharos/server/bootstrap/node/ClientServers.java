@@ -98,6 +98,8 @@ record ClientServers(NodeCore node, EventLoops loops) {
                         node.meters().requests()::rpc,
                         node.runtime()::millis);
         node.buffers().addPort(server.connectionBudget(), List.of(server.requestBudget()));
+        node.buffers().addOtherUse(server::unreadBytes);
+        server.limitUnreadTo(node.buffers()::freeBytes);
         return server;
     }
 

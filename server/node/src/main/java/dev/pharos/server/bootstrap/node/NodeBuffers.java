@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
 
 /**
  * Knows all {@link BufferBudget}s of a node. It provides their gauges, reports their refusals, and
@@ -25,6 +26,12 @@ final class NodeBuffers {
      */
     private static final int LINGERING_CHECKS = 10;
 
+    /**
+     * Data and buffers together may use this share of the heap. Their own limits add up to more.
+     */
+    private static final int HEAP_PERCENT = 85;
+
+    private final List<LongSupplier> otherUses = new CopyOnWriteArrayList<>();
     private final List<BufferBudget> all = new CopyOnWriteArrayList<>();
 
     private final BufferBudget.Group clients =
@@ -50,6 +57,7 @@ final class NodeBuffers {
     void addForClients(BufferBudget budget) {
         add(budget);
         clients.add(budget);
+        budget.limitTo(this::freeBytes);
     }
 
     /** Adds the budgets of a TCP port for clients. */
@@ -57,6 +65,25 @@ final class NodeBuffers {
         addForClients(ofConnections);
         connections.add(ofConnections);
         ofMessages.forEach(this::addForClients);
+    }
+
+    /** Counts memory that no budget holds, such as the stored data. */
+    void addOtherUse(LongSupplier bytes) {
+        otherUses.add(bytes);
+    }
+
+    /**
+     * Returns how many more bytes the ports may use. The result is negative if they use too much.
+     */
+    long freeBytes() {
+        long free = Runtime.getRuntime().maxMemory() / 100 * HEAP_PERCENT;
+        for (BufferBudget budget : all) {
+            free -= budget.used();
+        }
+        for (LongSupplier use : otherUses) {
+            free -= use.getAsLong();
+        }
+        return free;
     }
 
     /**
