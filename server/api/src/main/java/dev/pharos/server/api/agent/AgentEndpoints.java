@@ -53,14 +53,17 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
                 get(USER, "Searches for agents")
                         .at("/v3/admin/ai/a2a/list", "/v3/console/ai/a2a/list")
                         .takes(NAME, IS_PART, NAMESPACE, PAGE)
+                        .loadsContents()
                         .blocking(this::list),
                 get(USER, "Lists the versions of an agent")
                         .at("/v3/admin/ai/a2a/version/list", "/v3/console/ai/a2a/version/list")
                         .takes(AGENT)
+                        .loadsContents()
                         .blocking(this::versions),
                 get(USER, "Shows the agent card for one version of an agent")
                         .at(PATHS)
                         .takes(AGENT, VERSION, REGISTRATION)
+                        .loadsContents()
                         .blocking(this::detail),
                 post(USER, "Creates an agent")
                         .at(PATHS)

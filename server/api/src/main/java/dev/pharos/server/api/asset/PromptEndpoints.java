@@ -141,19 +141,23 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
                                 .at("/v3/client/ai/prompt")
                                 .errors(ErrorRule.GENERIC_NOT_FOUND)
                                 .takes(PROMPT, SELECTOR, MD5)
+                                .loadsContents()
                                 .blocking(this::read),
                         get(USER, "Searches for prompts")
                                 .at(paths("prompt/list"))
                                 .takes(NAMESPACE, NAMES, TAGS, PAGE)
+                                .loadsContents()
                                 .answersPage(PromptSummary.class, this::list),
                         get(USER, "Shows a prompt with its versions and labels")
                                 .at(paths("prompt/governance"))
                                 .alsoAs("GET", paths("prompt/metadata"))
                                 .takes(PROMPT)
+                                .loadsContents()
                                 .answers(PromptMeta.class, this::meta),
                         get(USER, "Lists the versions of a prompt")
                                 .at(paths("prompt/versions"))
                                 .takes(PROMPT, PAGE)
+                                .loadsContents()
                                 .answersPage(
                                         PromptVersion.class,
                                         r -> Page.of(meta(r).versionDetails(), r.get(PAGE))),
@@ -161,6 +165,7 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
                                 .at(paths("prompt/version"))
                                 .alsoAs("GET", paths("prompt/detail"))
                                 .takes(PROMPT, SELECTOR)
+                                .loadsContents()
                                 .answers(PromptDetail.class, r -> detail(r, r.get(SELECTOR))),
                         post(USER, "Publishes a new version of a prompt in one step")
                                 .at(paths("prompt"))

@@ -70,10 +70,12 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
                 get(USER, "Shows a history row with its content")
                         .at(V1)
                         .takes(ROW, OPTIONAL_KEY)
+                        .loadsContents()
                         .blocking(this::rowV1),
                 get(USER, "Shows a history row with its content")
                         .at("/v2/cs/history", "/v3/admin/cs/history", "/v3/console/cs/history")
                         .takes(KEY, ROW)
+                        .loadsContents()
                         .blocking(r -> response(r, row(r), "history row " + r.get(ROW))),
                 get(
                                 USER,
@@ -81,6 +83,7 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
                                         + " records")
                         .at("/v2/cs/history/detail")
                         .takes(KEY, ROW)
+                        .loadsContents()
                         .blocking(this::change),
                 get(USER, "Shows a configuration as it was before its last change")
                         .at(
@@ -89,6 +92,7 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
                                 "/v3/admin/cs/history/previous",
                                 "/v3/console/cs/history/previous")
                         .takes(KEY, CONFIG_ID)
+                        .loadsContents()
                         .blocking(this::previous));
     }
 

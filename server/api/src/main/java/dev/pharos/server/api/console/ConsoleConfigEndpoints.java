@@ -249,10 +249,12 @@ public record ConsoleConfigEndpoints(
                 get(USER, "Shows an earlier version of a configuration")
                         .at("/v3/console/ops/config/version")
                         .takes(KEY, ROW)
+                        .loadsContents()
                         .answers(VersionContent.class, this::version),
                 get(USER, "Lists the gray releases of a configuration")
                         .at("/v3/console/ops/config/gray")
                         .takes(KEY)
+                        .loadsContents()
                         .answersList(
                                 GrayVersion.class,
                                 r -> grays(r).stream().map(GrayVersion::of).toList()),

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import dev.pharos.server.api.http.ErrorRule;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
+import dev.pharos.server.api.json.BuildLimit;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.ResultCode;
 import dev.pharos.server.service.Page;
@@ -101,6 +102,7 @@ public record Endpoint(
 
         private Optional<Class<?>> body = Optional.empty();
         private Optional<Answer> answer = Optional.empty();
+        private boolean loadsContents;
 
         private Builder(Start start) {
             this.start = start;
@@ -148,6 +150,15 @@ public record Endpoint(
         /** Declares the record that describes the JSON body. */
         public Builder reads(Class<? extends Record> type) {
             body = Optional.of(type);
+            return this;
+        }
+
+        /**
+         * Declares that a blocking handler loads, parses or encodes a whole content. See {@link
+         * BuildLimit}.
+         */
+        public Builder loadsContents() {
+            loadsContents = true;
             return this;
         }
 
@@ -231,7 +242,14 @@ public record Endpoint(
          * thread.
          */
         public Endpoint blocking(Function<Request, HttpResponse> handler) {
-            return build(Route.Mode.BLOCKING, request -> completedStage(handler.apply(request)));
+            Function<Request, HttpResponse> answering = loadsContents ? limited(handler) : handler;
+            return build(Route.Mode.BLOCKING, request -> completedStage(answering.apply(request)));
+        }
+
+        private static Function<Request, HttpResponse> limited(
+                Function<Request, HttpResponse> handler) {
+            BuildLimit limit = new BuildLimit();
+            return request -> limit.build(() -> handler.apply(request));
         }
 
         private Endpoint build(

@@ -57,6 +57,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                 get(USER, "Searches for MCP servers")
                         .at("/v3/admin/ai/mcp/list", "/v3/console/ai/mcp/list")
                         .takes(NAME, IS_PATTERN, NAMESPACE, PAGE)
+                        .loadsContents()
                         .blocking(this::list),
                 get(
                                 USER,
@@ -66,6 +67,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                         .errors(ErrorRule.GENERIC_NOT_FOUND)
                         .alsoAs("GET", PATHS)
                         .takes(SERVER, VERSION)
+                        .loadsContents()
                         .blocking(this::detail),
                 post(USER, "Creates an MCP server").at(PATHS).takes(SENT).async(this::create),
                 put(USER, "Adds or changes a version of an MCP server")

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.rpc;
 
 import dev.pharos.server.api.grpc.Payload;
+import dev.pharos.server.api.json.BuildLimit;
 import dev.pharos.server.api.rpc.RpcCall.Answerer;
 import dev.pharos.server.service.asset.AssetService;
 import dev.pharos.server.service.asset.Prompt;
@@ -14,8 +15,12 @@ import java.util.concurrent.Executor;
  *
  * @param tasks the executor for the answer, because reading a prompt may block
  */
-record PromptRpc(AssetService assets, Executor tasks) implements Answerer {
+record PromptRpc(AssetService assets, Executor tasks, BuildLimit limit) implements Answerer {
     private static final int NOT_MODIFIED = 304;
+
+    PromptRpc(AssetService assets, Executor tasks) {
+        this(assets, tasks, new BuildLimit());
+    }
 
     @Override
     public CompletionStage<Payload> answer(RpcCall call) {
@@ -24,8 +29,14 @@ record PromptRpc(AssetService assets, Executor tasks) implements Answerer {
         var selector = new AssetService.Selector(call.text("version"), call.text("label"));
         String md5 = call.text("md5").orElse("");
         return CompletableFuture.supplyAsync(
-                        () -> assets.prompt(call.caller(), name, selector), tasks)
-                .thenApply(prompt -> response(call, prompt, md5));
+                () ->
+                        limit.build(
+                                () ->
+                                        response(
+                                                call,
+                                                assets.prompt(call.caller(), name, selector),
+                                                md5)),
+                tasks);
     }
 
     private static Payload response(RpcCall call, Prompt prompt, String md5) {
