@@ -81,7 +81,12 @@ record DeclaredRoutes(TestHttp http, String address) {
         List<Traffic> all = new ArrayList<>();
         for (String path : paths.names()) {
             Optional<JsonObject> get = paths.object(path).flatMap(one -> one.object("get"));
+            // One endpoint serves both the path of the console and the path for scripts.
+            boolean isTwin =
+                    path.startsWith("/v3/console/")
+                            && paths.has(path.replace("/console/", "/admin/"));
             if (get.isEmpty()
+                    || isTwin
                     || path.contains("{")
                     || get.get().json().contains("text/event-stream")) {
                 continue;
