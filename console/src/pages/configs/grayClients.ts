@@ -40,9 +40,19 @@ function rankOf(ip: string): number {
   return ((hash ^ (hash >>> 16)) >>> 0) % 100;
 }
 
+/** Gives all spellings of an address the same text. A URL has only one form of an IPv6 host. */
+function canonical(address: string): string {
+  const bare = address.replace(/[[\]]|%.*/g, '');
+  try {
+    return new URL(`http://[${bare.includes(':') ? bare : `::ffff:${bare}`}]`).hostname;
+  } catch {
+    return address;
+  }
+}
+
 /** Returns whether a gray release reaches the clients at an address. */
 export const reaches = ({ addresses, percent = 0 }: GrayClients, ip: string): boolean =>
-  addresses.includes(ip) || rankOf(ip) < percent;
+  addresses.map(canonical).includes(canonical(ip)) || rankOf(ip) < percent;
 
 /**
  * Returns whether a listener gets one of the gray releases. The tags of listeners are not known, so

@@ -129,7 +129,7 @@ public record ConfigValidator(int contentMaxBytes, int messageMaxBytes) {
     }
 
     public Optional<Fault> tag(String tag) {
-        return name("tag", tag, TAG_MAX, AllowedCharacters.PLAIN);
+        return name("tag", tag, TAG_MAX, AllowedCharacters.LETTERS);
     }
 
     public Optional<Fault> metadata(ConfigMetadata metadata) {

@@ -2,6 +2,7 @@ package dev.pharos.core.config;
 
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.CommaList;
+import dev.pharos.core.model.IpAddresses;
 import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -51,8 +52,9 @@ public record GrayRelease(
     }
 
     /**
-     * A rule that selects readers by IP address. Addresses are compared as text, as in the rule
-     * type {@code beta} of Nacos 2.5.1.
+     * A rule that selects readers by IP address. It is the rule type {@code beta} of Nacos 2.5.1,
+     * but an address matches in every spelling. The rule keeps the given spelling, so that all
+     * releases store the same state.
      *
      * <p>An entry such as {@code 25%} selects that percentage of all addresses. In Nacos and in
      * earlier Pharos releases, such an entry selects nobody.
@@ -82,7 +84,10 @@ public record GrayRelease(
 
         @Override
         public boolean matches(ConfigReader reader) {
-            return Arrays.asList(ips.split(",", -1)).contains(reader.ip())
+            String ip = IpAddresses.canonical(reader.ip());
+            return Arrays.stream(ips.split(",", -1))
+                            .map(IpAddresses::canonical)
+                            .anyMatch(ip::equals)
                     || rank(reader.ip()) < percent();
         }
 
@@ -104,7 +109,8 @@ public record GrayRelease(
          *
          * <p>So a client that is selected at 10% is also selected at 20%, and in every
          * configuration. The hash is the last step of MurmurHash3, which spreads neighbouring
-         * addresses evenly.
+         * addresses evenly. It hashes the text that the client reports, so that an upgrade does not
+         * select other clients.
          */
         private static int rank(String ip) {
             int hash = ip.hashCode();

@@ -17,7 +17,7 @@ public enum AllowedCharacters {
     /** For service groups. Nacos 1.1.3 accepts these characters. */
     GROUP(new Phrase("letters, digits, '-', '_', '.', ':' and '@'")),
 
-    /** Names of the clusters inside a service. */
+    /** For the cluster of an ephemeral instance that registers over HTTP. */
     CLUSTER(new Phrase("letters, digits and '-'")),
 
     /**

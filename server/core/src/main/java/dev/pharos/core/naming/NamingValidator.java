@@ -98,7 +98,18 @@ public record NamingValidator(int metadataMax) {
     }
 
     public Optional<Fault> cluster(String name) {
-        return text("clusterName", name, AllowedCharacters.CLUSTER);
+        return text("clusterName", name, AllowedCharacters.WORD);
+    }
+
+    /**
+     * Checks the stricter rule for an ephemeral instance that registers over HTTP. All Nacos
+     * versions refuse an underscore in its cluster name. A persistent instance may have one,
+     * because it may be imported from a Nacos that has accepted it over gRPC.
+     */
+    public static Optional<Fault> clusterOverHttp(Instance instance) {
+        return instance.ephemeral()
+                ? text("clusterName", instance.cluster(), AllowedCharacters.CLUSTER)
+                : Optional.empty();
     }
 
     /** Checks a comma-separated list of cluster names. An empty list means all clusters. */
@@ -141,6 +152,11 @@ public record NamingValidator(int metadataMax) {
     }
 
     private static Optional<Fault> weight(double weight) {
+        return weight >= 0 && Double.isFinite(weight) ? Optional.empty() : weightOverHttp(weight);
+    }
+
+    /** Checks the HTTP parameter for a weight. Nacos has no upper limit for gRPC clients. */
+    public static Optional<Fault> weightOverHttp(double weight) {
         return weight >= 0 && weight <= WEIGHT_MAX
                 ? Optional.empty()
                 : Optional.of(

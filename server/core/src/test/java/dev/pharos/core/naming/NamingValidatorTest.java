@@ -50,7 +50,9 @@ final class NamingValidatorTest {
         assertThat(RULES.instance(Instance.at(NAME, "\u4e3b\u673a", 80))).isEmpty();
         assertThat(RULES.instance(Instance.at(NAME, "10.0.0.1 ", 80))).isPresent();
         assertThat(RULES.instance(Instance.at(NAME, "10.0.0.1", -1))).isPresent();
-        assertThat(RULES.instance(plain.withWeight(10_000.1))).isPresent();
+        assertThat(RULES.instance(plain.withWeight(10_000.1))).isEmpty();
+        assertThat(NamingValidator.weightOverHttp(10_000.1)).isPresent();
+        assertThat(RULES.instance(plain.withWeight(Double.POSITIVE_INFINITY))).isPresent();
         assertThat(RULES.instance(plain.withWeight(Double.NaN))).isPresent();
         assertThat(RULES.instance(plain.withMetadata(Map.of("k", "v".repeat(100)))))
                 .containsInstanceOf(Fault.TooLarge.class);

@@ -1,6 +1,7 @@
 package dev.pharos.server.push;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.IpAddresses;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.client.ClientDirectory;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -94,13 +96,16 @@ public record LocalClients(
         return Stream.concat(subscribed.stream(), connections.clients().stream())
                 .map(Program::of)
                 .distinct()
-                .filter(one -> one.ip().contains(search) || one.app().contains(search))
+                .filter(
+                        one ->
+                                IpAddresses.matchesSearch(one.ip(), search)
+                                        || one.app().contains(search))
                 .toList();
     }
 
     @Override
     public CompletionStage<Survey<ClientInterests>> interests(List<String> ips) {
-        Set<String> wanted = Set.copyOf(ips);
+        Set<String> wanted = ips.stream().map(IpAddresses::canonical).collect(Collectors.toSet());
         return dispatcher.interests(wanted).thenApply(found -> withIdleClients(found, wanted));
     }
 
@@ -108,7 +113,7 @@ public record LocalClients(
         Map<String, ClientInterests> found = new LinkedHashMap<>();
         active.forEach(one -> found.put(one.client().id(), one));
         for (Subscriber client : connections.clients()) {
-            if (ips.contains(client.ip())) {
+            if (ips.contains(IpAddresses.canonical(client.ip()))) {
                 found.putIfAbsent(client.id(), new ClientInterests(client, List.of(), Map.of()));
             }
         }

@@ -4,6 +4,7 @@ import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.IpAddresses;
 import dev.pharos.core.model.NamePattern;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -18,6 +19,7 @@ import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.server.spi.client.PushChannel.Subscription;
 import dev.pharos.server.spi.client.Subscriber;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -444,7 +446,7 @@ public final class PushDispatcher {
                     Map<ConfigKey, String> watched = new TreeMap<>();
                     for (var entry : clientSubscriptions.entrySet()) {
                         PushChannel channel = entry.getKey();
-                        if (channel.subscriber().ip().equals(ip)) {
+                        if (IpAddresses.same(channel.subscriber().ip(), ip)) {
                             for (ConfigKey key : entry.getValue().configs) {
                                 watched.put(key, channel.md5(key));
                             }
@@ -452,6 +454,16 @@ public final class PushDispatcher {
                     }
                     return watched;
                 });
+    }
+
+    /** Returns a live view of the services that have subscribers. */
+    public Set<ServiceName> subscribedServices() {
+        return Collections.unmodifiableSet(services.keySet());
+    }
+
+    /** Returns a live view of the configurations that have listeners. */
+    public Set<ConfigKey> listenedConfigs() {
+        return Collections.unmodifiableSet(configs.keySet());
     }
 
     /** Returns the memory used by all subscriptions and listeners. */

@@ -75,7 +75,7 @@ public final class NamespaceNameCheck {
     }
 
     private List<Finding> check() {
-        Map<Namespace, Namespace> ids = idsByName();
+        Map<Namespace, Namespace> ids = idsByName(namespaces.get());
         clients.keySet().retainAll(ids.keySet());
         addReaders(ids);
         if (!ids.isEmpty()) {
@@ -100,8 +100,7 @@ public final class NamespaceNameCheck {
      * Maps the name of each namespace to its id. Names that are also valid namespace ids are left
      * out.
      */
-    private Map<Namespace, Namespace> idsByName() {
-        List<NamespaceDefinition> all = namespaces.get();
+    static Map<Namespace, Namespace> idsByName(List<NamespaceDefinition> all) {
         Map<Namespace, Namespace> ids = new TreeMap<>();
         all.forEach(one -> ids.putIfAbsent(Namespace.of(one.name()), one.namespace()));
         all.forEach(one -> ids.remove(one.namespace()));

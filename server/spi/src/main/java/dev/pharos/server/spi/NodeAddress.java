@@ -1,20 +1,58 @@
 package dev.pharos.server.spi;
 
+import dev.pharos.core.model.IpAddresses;
+
 /**
  * The host and HTTP port of a node. The address may change, so nodes are identified by their node
  * id instead.
+ *
+ * <p>All spellings of an IPv6 address are equal. The given spelling is kept, because nodes of
+ * release 0.5.0 compare it as text.
  *
  * @param host a host name, an IPv4 address, or an IPv6 address without brackets
  */
 public record NodeAddress(String host, int port) implements Comparable<NodeAddress> {
     @Override
     public int compareTo(NodeAddress other) {
-        int byHost = host.compareTo(other.host);
+        int byHost = hostKey().compareTo(other.hostKey());
         return byHost != 0 ? byHost : Integer.compare(port, other.port);
     }
 
     @Override
     public String toString() {
         return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof NodeAddress address && port == address.port && hasHostOf(address);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * hostKey().hashCode() + port;
+    }
+
+    public boolean hasHostOf(NodeAddress other) {
+        return host.equals(other.host) || hostKey().equals(other.hostKey());
+    }
+
+    /** Returns whether a text names this address, as a host with or without the port. */
+    public boolean isNamedBy(String text) {
+        return IpAddresses.same(host, text) || isSpelled(text);
+    }
+
+    /** Returns whether a text of the form {@code HOST:PORT} is a spelling of this address. */
+    public boolean isSpelled(String text) {
+        String end = ":" + port;
+        return text.endsWith(end)
+                && IpAddresses.same(host, text.substring(0, text.length() - end.length()));
+    }
+
+    /** Keeps the zone, because the zone selects the network interface that leads to the node. */
+    private String hostKey() {
+        int zone = host.indexOf('%');
+        String address = IpAddresses.canonical(host);
+        return zone < 0 ? address : address + host.substring(zone);
     }
 }

@@ -181,6 +181,7 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
                                 .answers(String.class, r -> saveDraft(r, true)),
                         put(USER, "Changes the description and the tags of a prompt")
                                 .at(paths("prompt/metadata"))
+                                .alsoAs("PUT", paths("prompt/description"))
                                 .takes(PROMPT, DESCRIPTION, TAGS)
                                 .confirms(r -> lifecycle.change(r, asset -> described(r, asset))),
                         delete(USER, "Removes a prompt with all its versions")

@@ -70,7 +70,16 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
     private static final Param<Optional<String>> SOME_USER = exact("username").optional();
     private static final Param<Optional<String>> SOME_ROLE = exact("role").optional();
     private static final Param<String> SEARCH = search().or("accurate");
-    private static final Param<String> LIST_SEARCH = SEARCH.in(Api.AUTH_V1, search().required());
+
+    /** Selects the list of permissions. Scripts for Nacos up to 2.1.1 send no search mode. */
+    private static final Param<Boolean> IS_LIST =
+            Param.of(
+                    raw("search").known("accurate", "blur").optional().map(Optional::isPresent),
+                    Param.of(
+                            r ->
+                                    r.call().parameter("pageNo").isPresent()
+                                            && r.call().parameter("resource").isEmpty()),
+                    (hasMode, isPaged) -> hasMode || isPaged);
 
     @Override
     public List<Endpoint> endpoints() {
@@ -100,7 +109,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                 delete(ADMIN, "Removes a user").at(USERS).takes(USERNAME).async(this::removeUser),
                 get(ADMIN, "Lists users")
                         .at("/v1/auth/users", "/v3/auth/user/list")
-                        .takes(LIST_SEARCH, SOME_USER, REQUIRED_PAGE)
+                        .takes(SEARCH, SOME_USER, REQUIRED_PAGE)
                         .immediate(this::users),
                 get(ADMIN, "Lists the user names that contain the given text")
                         .at("/v1/auth/users/search", "/v3/auth/user/search")
@@ -116,7 +125,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                         .async(this::revokeRole),
                 get(ADMIN, "Lists roles with their users")
                         .at("/v1/auth/roles", "/v3/auth/role/list")
-                        .takes(LIST_SEARCH, SOME_USER, SOME_ROLE, REQUIRED_PAGE)
+                        .takes(SEARCH, SOME_USER, SOME_ROLE, REQUIRED_PAGE)
                         .immediate(this::roles),
                 get(ADMIN, "Lists the role names that contain the given text")
                         .at("/v1/auth/roles/search", "/v3/auth/role/search")
@@ -136,11 +145,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                         .immediate(this::hasPermission),
                 get(ADMIN, "Lists permissions")
                         .at("/v1/auth/permissions")
-                        .when(
-                                raw("search")
-                                        .known("accurate", "blur")
-                                        .optional()
-                                        .map(Optional::isPresent))
+                        .when(IS_LIST)
                         .takes(SEARCH, SOME_ROLE, REQUIRED_PAGE)
                         .immediate(this::permissions),
                 get(ADMIN, "Lists permissions")
@@ -241,7 +246,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
     }
 
     private HttpResponse users(Request request) {
-        String search = request.get(LIST_SEARCH);
+        String search = request.get(SEARCH);
         return page(
                 request,
                 accounts.users(request.caller()).stream()
@@ -250,7 +255,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
     }
 
     private HttpResponse roles(Request request) {
-        String search = request.get(LIST_SEARCH);
+        String search = request.get(SEARCH);
         return page(
                 request,
                 accounts.roles(request.caller()).stream()

@@ -88,7 +88,7 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
      * is optional in other endpoints.
      */
     private static final Param<Namespace> LISTED =
-            text("namespaceId")
+            raw("namespaceId")
                     .required()
                     .in(CONFIG_V1, text("tenant").required())
                     .map(Namespace::of);

@@ -2,6 +2,7 @@ package dev.pharos.server.api.config;
 
 import static dev.pharos.server.api.config.ConfigParams.KEY;
 import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Api.CONFIG_V1;
 import static dev.pharos.server.api.endpoint.CommonParams.AGGREGATION;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
@@ -9,6 +10,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Resource;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
@@ -18,6 +20,7 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.config.ConfigJson;
 import dev.pharos.server.api.response.ConfigResponses;
 import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.spi.client.ClientDirectory;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +29,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
-/** Shows which clients listen to which configurations. */
-public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
+/**
+ * Shows which clients listen to which configurations. A caller sees only the configurations that
+ * the caller may read.
+ */
+public record ListenerEndpoints(AccessControl access, ClientDirectory clients)
+        implements Endpoints {
     private static final Param<String> IP = text("ip").required();
     private static final Param<Optional<Long>> SAMPLE_TIME =
             text("sampleTime").about("ignored").longInteger().optional();
@@ -44,26 +51,26 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
     public List<Endpoint> endpoints() {
         Endpoint.Start listeners =
                 get(
-                        ADMIN,
+                        USER,
                         "Lists the client addresses that listen to a configuration, with the md5 of"
                                 + " the content that each client has");
         return List.of(
                 listeners
                         .at("/v1/cs/configs/listener")
                         .takes(SAMPLE_TIME, KEY)
-                        .async(r -> statusV1(clients.listeners(r.get(KEY)), true)),
+                        .async(r -> statusV1(clients.listeners(readableKey(r)), true)),
                 get(
-                                ADMIN,
+                                USER,
                                 "Lists the client addresses that listen to a configuration."
                                         + " Includes only the clients of this node")
                         .at("/v1/cs/communication/configWatchers")
                         .takes(KEY)
-                        .async(r -> statusV1(clients.local().listeners(r.get(KEY)), false)),
+                        .async(r -> statusV1(clients.local().listeners(readableKey(r)), false)),
                 listeners
                         .at("/v3/admin/cs/config/listener", "/v3/console/cs/config/listener")
                         .takes(AGGREGATION, KEY)
-                        .async(r -> status("config", directory(r).listeners(r.get(KEY)))),
-                get(ADMIN, "Lists the configurations that the clients at one IP address listen to")
+                        .async(r -> status("config", directory(r).listeners(readableKey(r)))),
+                get(USER, "Lists the configurations that the clients at one IP address listen to")
                         .at("/v1/cs/listener")
                         .takes(SAMPLE_TIME, IP, NAMED, ALL)
                         .async(this::listenedV1),
@@ -74,10 +81,16 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
                         .at("/v1/cs/communication/watcherConfigs")
                         .takes(IP)
                         .async(r -> statusV1(listened(r, clients.local(), _ -> true), false)),
-                get(ADMIN, "Lists the configurations that the clients at one IP address listen to")
+                get(USER, "Lists the configurations that the clients at one IP address listen to")
                         .at("/v3/admin/cs/listener", "/v3/console/cs/config/listener/ip")
                         .takes(IP, NAMESPACE, NAMED, ALL, AGGREGATION)
                         .async(this::listenedV3));
+    }
+
+    private ConfigKey readableKey(Request request) {
+        ConfigKey key = request.get(KEY);
+        access.requireRead(request.caller(), key);
+        return key;
     }
 
     private CompletionStage<HttpResponse> listenedV1(Request request) {
@@ -95,15 +108,17 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
         return status("ip", listened(request, directory(request), isShown));
     }
 
-    private static CompletionStage<Map<String, String>> listened(
+    private CompletionStage<Map<String, String>> listened(
             Request request, ClientDirectory nodes, Predicate<Namespace> isShown) {
         boolean isV3 = request.api().generation() == 3;
+        Predicate<Resource> mayRead = access.mayRead(request.caller());
         return nodes.listenedFrom(request.get(IP))
                 .thenApply(
                         found -> {
                             Map<String, String> shown = new TreeMap<>();
                             for (ConfigKey key : found.keySet()) {
-                                if (isShown.test(key.namespace())) {
+                                if (isShown.test(key.namespace())
+                                        && mayRead.test(Resource.of(key))) {
                                     shown.put(ConfigJson.groupKey(key, isV3), found.get(key));
                                 }
                             }

@@ -45,7 +45,10 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
 
     private static final Param<Namespace> ID = text("namespaceId").as(Namespace::of).required();
     private static final Param<Namespace> CHECKED_ID =
-            ID.in(Api.CONSOLE_V3, text("customNamespaceId").as(Namespace::of).required());
+            raw("namespaceId")
+                    .as(Namespace::of)
+                    .required()
+                    .in(Api.CONSOLE_V3, raw("customNamespaceId").as(Namespace::of).required());
     private static final Param<String> ANY_ID =
             raw("namespaceId")
                     .about("leave it empty for the public namespace")

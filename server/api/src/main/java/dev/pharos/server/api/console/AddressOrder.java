@@ -1,5 +1,7 @@
 package dev.pharos.server.api.console;
 
+import dev.pharos.core.model.IpAddresses;
+
 /** Sorts addresses numerically, so that 10.0.0.2 comes before 10.0.0.10. */
 final class AddressOrder {
     private static final int DIGITS = 4;
@@ -7,7 +9,8 @@ final class AddressOrder {
     private AddressOrder() {}
 
     /** Returns the sort key of an address, in which each number is padded with leading zeros. */
-    static String key(String address) {
+    static String key(String spelling) {
+        String address = IpAddresses.canonical(spelling);
         StringBuilder key = new StringBuilder();
         int start = 0;
         for (int i = 0; i <= address.length(); i++) {

@@ -8,6 +8,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.IpAddresses;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.PublishedService;
 import dev.pharos.server.api.endpoint.Endpoint;
@@ -99,7 +100,7 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
         List<PublishedService> published = StageFailures.await(instances.published());
         Set<Program> all = new HashSet<>(StageFailures.await(connected));
         published.stream()
-                .filter(one -> isByAddress(one) && ip(one).contains(search))
+                .filter(one -> isByAddress(one) && IpAddresses.matchesSearch(ip(one), search))
                 .forEach(one -> all.add(byAddress(one)));
         Page<Program> page = Page.of(all.stream().sorted(ORDER).toList(), request.get(PAGE));
 

@@ -1,11 +1,13 @@
 package dev.pharos.server.api.naming;
 
 import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.IpAddresses;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
@@ -18,6 +20,7 @@ import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.SubscriptionService;
 import dev.pharos.server.spi.client.ClientDirectory;
@@ -33,7 +36,10 @@ import java.util.function.BiConsumer;
 
 /** Shows the clients of this node, and the services that they register and subscribe to. */
 public record ClientEndpoints(
-        InstanceService instances, SubscriptionService subscriptions, ClientDirectory clients)
+        AccessControl access,
+        InstanceService instances,
+        SubscriptionService subscriptions,
+        ClientDirectory clients)
         implements Endpoints {
     private static final Param<String> CLIENT_ID = text("clientId").required();
     private static final Param<Optional<String>> ONLY_IP = text("ip").optional();
@@ -64,16 +70,14 @@ public record ClientEndpoints(
                         .takes(CLIENT_ID)
                         .async(this::subscribed),
                 get(ADMIN, "Lists the clients that register a service")
-                        .at(
-                                "/v2/ns/client/service/publisher/list",
-                                "/v3/admin/ns/client/service/publisher/list")
+                        .at("/v2/ns/client/service/publisher/list")
+                        .alsoFor(USER, "/v3/admin/ns/client/service/publisher/list")
                         .takes(SERVICE, ONLY_IP, ONLY_PORT)
-                        .async(r -> instances.published().thenApply(all -> publishers(r, all))),
+                        .async(this::publishers),
                 get(ADMIN, "Lists the clients that subscribe to a service")
-                        .at(
-                                "/v2/ns/client/service/subscriber/list",
-                                "/v3/admin/ns/client/service/subscriber/list")
-                        .takes(SERVICE)
+                        .at("/v2/ns/client/service/subscriber/list")
+                        .alsoFor(USER, "/v3/admin/ns/client/service/subscriber/list")
+                        .takes(SERVICE, ONLY_IP, ONLY_PORT)
                         .async(this::subscribers));
     }
 
@@ -126,15 +130,17 @@ public record ClientEndpoints(
         return new Found(client, published);
     }
 
+    private CompletionStage<HttpResponse> publishers(Request request) {
+        access.requireRead(request.caller(), request.get(SERVICE));
+        return instances.published().thenApply(all -> publishers(request, all));
+    }
+
     private static HttpResponse publishers(Request request, List<PublishedService> all) {
-        Optional<String> ip = request.get(ONLY_IP);
-        int port = request.get(ONLY_PORT);
         List<Publisher> found = new ArrayList<>();
         for (PublishedService one : all) {
             if (one.service().equals(request.get(SERVICE))) {
                 one.instances().stream()
-                        .filter(at -> ip.isEmpty() || ip.get().equals(at.ip()))
-                        .filter(at -> port == 0 || port == at.port())
+                        .filter(at -> isWanted(request, at.ip(), at.port()))
                         .forEach(at -> found.add(new Publisher(one.client(), at)));
             }
         }
@@ -144,12 +150,23 @@ public record ClientEndpoints(
     }
 
     private CompletionStage<HttpResponse> subscribers(Request request) {
+        access.requireRead(request.caller(), request.get(SERVICE));
         return clients.subscribers(request.get(SERVICE))
-                .thenApply(all -> all.found().stream().map(SubscribedClient::client).toList())
+                .thenApply(
+                        all ->
+                                all.found().stream()
+                                        .map(SubscribedClient::client)
+                                        .filter(one -> isWanted(request, one.ip(), one.port()))
+                                        .toList())
                 .thenApply(all -> Results.list(all, format(request)::subscriber));
     }
 
     private static ClientJson format(Request request) {
         return new ClientJson(request.api() == Api.ADMIN_V3);
+    }
+
+    private static boolean isWanted(Request request, String ip, int port) {
+        return request.get(ONLY_IP).map(only -> IpAddresses.same(only, ip)).orElse(true)
+                && (request.get(ONLY_PORT) == 0 || request.get(ONLY_PORT) == port);
     }
 }

@@ -96,7 +96,7 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
                 isV1
                         ? instances.query(request.caller(), service, "").view()
                         : instances.view(request.caller(), service);
-        Instance found = view.value().require(request.get(SHOWN));
+        Instance found = view.value().require(catalog.asRegistered(service, request.get(SHOWN)));
         if (request.api() == Api.ADMIN_V3) {
             return Results.object(json -> InstanceJson.membersWithoutId(json, service, found));
         }

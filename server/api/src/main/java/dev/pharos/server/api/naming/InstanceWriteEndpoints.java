@@ -12,9 +12,11 @@ import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 import static dev.pharos.server.api.naming.NamingParams.WEIGHT;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.NamingSetting;
+import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoint.Form;
@@ -139,40 +141,50 @@ public record InstanceWriteEndpoints(
     }
 
     private CompletionStage<?> register(Request request) {
-        Instance instance = instance(request);
+        Instance instance = instance(request, request.get(ADDRESS));
+        FaultException.throwIfPresent(NamingValidator.clusterOverHttp(instance));
         return instance.ephemeral() || request.api() == NAMING_V1
                 ? instances.register(request.caller(), request.get(SERVICE), instance)
                 : instances.registerPersistent(request.caller(), request.get(SERVICE), instance);
     }
 
     private CompletionStage<?> deregister(Request request) {
-        Instance.Address at = request.get(ADDRESS);
+        Instance.Address at = registered(request);
         return instances.deregister(
                 request.caller(), request.get(SERVICE), at.ip(), at.port(), isEphemeral(request));
     }
 
     private CompletionStage<?> update(Request request) {
         ServiceName service = request.get(SERVICE);
+        Instance instance = instance(request, registered(request));
         boolean saysEnabled = request.get(ENABLED).isPresent();
         return request.api() == NAMING_V1
-                ? instances.update(request.caller(), service, instance(request), saysEnabled)
-                : instances.override(request.caller(), service, instance(request), true);
+                ? instances.update(request.caller(), service, instance, saysEnabled)
+                : instances.override(request.caller(), service, instance, true);
     }
 
     private CompletionStage<?> adjust(Request request, boolean isLasting) {
-        return instances.adjust(
-                request.caller(), request.get(ADJUSTMENT).withShortLived(!isLasting));
+        AdjustOverride sent = request.get(ADJUSTMENT);
+        var change =
+                new AdjustOverride(
+                        sent.service(),
+                        registered(request),
+                        sent.enabled(),
+                        sent.weight().map(InstanceWriteEndpoints::limited),
+                        sent.metadata());
+        return instances.adjust(request.caller(), change.withShortLived(!isLasting));
     }
 
     private CompletionStage<HttpResponse> patchV2(Request request) {
-        Instance.Address at = request.get(ADDRESS);
+        Instance.Address at =
+                catalog.asRegistered(request.get(GROUPED_SERVICE), request.get(ADDRESS));
         String cluster = request.get(PATCH_CLUSTER).orElse(at.cluster());
         AdjustOverride change =
                 new AdjustOverride(
                         request.get(GROUPED_SERVICE),
                         new Instance.Address(at.ip(), at.port(), cluster),
                         Optional.of(request.get(PATCH_ENABLED)),
-                        Optional.of(request.get(PATCH_WEIGHT)),
+                        Optional.of(limited(request.get(PATCH_WEIGHT))),
                         Optional.of(request.get(PATCH_METADATA)));
         return instances
                 .adjust(request.caller(), change.withShortLived(true))
@@ -183,17 +195,20 @@ public record InstanceWriteEndpoints(
         return catalog.markHealth(
                 request.caller(),
                 request.get(SERVICE),
-                request.get(ADDRESS),
+                registered(request),
                 request.get(NEW_HEALTH));
     }
 
-    private Instance instance(Request request) {
-        Instance.Address at = request.get(ADDRESS);
+    private Instance.Address registered(Request request) {
+        return catalog.asRegistered(request.get(SERVICE), request.get(ADDRESS));
+    }
+
+    private Instance instance(Request request, Instance.Address at) {
         return new Instance(
                 at.ip(),
                 at.port(),
                 at.cluster(),
-                request.get(WEIGHT).orElse(1.0),
+                limited(request.get(WEIGHT).orElse(1.0)),
                 request.get(HEALTHY),
                 request.get(ENABLED).orElse(true),
                 isEphemeral(request),
@@ -203,5 +218,10 @@ public record InstanceWriteEndpoints(
 
     private boolean isEphemeral(Request request) {
         return request.get(EPHEMERAL).orElse(settings.current().isOn(NamingSetting.EPHEMERAL));
+    }
+
+    private static double limited(double weight) {
+        FaultException.throwIfPresent(NamingValidator.weightOverHttp(weight));
+        return weight;
     }
 }

@@ -5,6 +5,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import dev.pharos.core.model.IpAddresses;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -18,6 +19,7 @@ import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -33,7 +35,12 @@ public record MetadataEndpoints(InstanceService instances, ServiceCatalogService
     };
     private static final Param<NavigableMap<String, String>> CHANGED =
             NamingParams.metadata().required();
-    private static final Param<Boolean> PERSISTENT = text("consistencyType").is("persist");
+    private static final Param<Optional<Boolean>> PERSISTENT =
+            text("consistencyType")
+                    .known("ephemeral", "persist")
+                    .about("the default is both kinds of instances")
+                    .as("persist"::equals)
+                    .optional();
     private static final Param<Set<Instance.Address>> NAMED =
             text("instances")
                     .about("a JSON array of {ip, port, clusterName}; the default is all instances")
@@ -70,8 +77,12 @@ public record MetadataEndpoints(InstanceService instances, ServiceCatalogService
         Set<Instance.Address> named = request.get(NAMED);
         List<Instance> chosen =
                 instances.view(request.caller(), request.get(SERVICE)).value().instances().stream()
-                        .filter(one -> one.ephemeral() != request.get(PERSISTENT))
-                        .filter(one -> named.isEmpty() || named.contains(one.address()))
+                        .filter(
+                                one ->
+                                        request.get(PERSISTENT)
+                                                .map(persistent -> persistent != one.ephemeral())
+                                                .orElse(true))
+                        .filter(one -> named.isEmpty() || named.contains(canonical(one.address())))
                         .toList();
         List<String> updated = chosen.stream().map(MetadataEndpoints::shown).toList();
         CompletionStage<Void> done =
@@ -87,7 +98,9 @@ public record MetadataEndpoints(InstanceService instances, ServiceCatalogService
         for (JsonObject one : Json.listParameter("instances", json)) {
             String cluster = one.text("clusterName", Instance.DEFAULT_CLUSTER);
             addresses.add(
-                    new Instance.Address(one.text("ip", ""), one.integer("port", 0), cluster));
+                    canonical(
+                            new Instance.Address(
+                                    one.text("ip", ""), one.integer("port", 0), cluster)));
         }
         return addresses;
     }
@@ -95,5 +108,9 @@ public record MetadataEndpoints(InstanceService instances, ServiceCatalogService
     private static String shown(Instance one) {
         String kind = one.ephemeral() ? "ephemeral" : "persist";
         return one.ip() + ":" + one.port() + ":unknown:" + one.cluster() + ":" + kind;
+    }
+
+    private static Instance.Address canonical(Instance.Address at) {
+        return new Instance.Address(IpAddresses.canonical(at.ip()), at.port(), at.cluster());
     }
 }

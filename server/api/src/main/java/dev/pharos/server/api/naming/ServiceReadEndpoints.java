@@ -150,8 +150,14 @@ public record ServiceReadEndpoints(
     }
 
     private HttpResponse namesOfGroup(Request request) {
+        // In Nacos 1.4, an asterisk selects all groups, and each name then includes its group.
         List<String> names =
-                catalog.names(request.caller(), request.get(NAMESPACE), request.get(GROUP));
+                request.api() == NAMING_V1 && request.get(GROUP).equals("*")
+                        ? catalog.services(request.caller(), request.get(NAMESPACE)).stream()
+                                .map(view -> view.value().name().grouped())
+                                .toList()
+                        : catalog.names(
+                                request.caller(), request.get(NAMESPACE), request.get(GROUP));
         List<String> page = Page.of(names, request.get(NAMES_PAGE)).items();
         String member = request.api() == NAMING_V1 ? "doms" : "services";
         return Responses.object(

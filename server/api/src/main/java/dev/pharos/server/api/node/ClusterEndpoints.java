@@ -184,7 +184,10 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
         Predicate<String> isWanted = state -> request.get(STATE).map(state::equals).orElse(true);
         List<Node> shown =
                 cluster.nodes().stream()
-                        .filter(node -> node.address().toString().startsWith(start))
+                        .filter(
+                                node ->
+                                        node.address().toString().startsWith(start)
+                                                || node.address().isNamedBy(start))
                         .filter(node -> isWanted.test(NodeJson.state(node.liveness())))
                         .toList();
         NodeJson format = format(request, cluster);

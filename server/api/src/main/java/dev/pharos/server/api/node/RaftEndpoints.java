@@ -17,6 +17,7 @@ import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.api.response.ResultsV1;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ClusterView.Cluster;
 import dev.pharos.server.spi.cluster.ClusterView.Node;
@@ -143,9 +144,9 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
         return cluster.nodes().stream()
                 .filter(
                         node ->
-                                address.equals(node.address().toString())
-                                        || address.equals(
-                                                node.address().host() + ":" + node.peerPort()))
+                                node.address().isSpelled(address)
+                                        || new NodeAddress(node.address().host(), node.peerPort())
+                                                .isSpelled(address))
                 .findFirst();
     }
 

@@ -59,7 +59,7 @@ public record RaftStateEndpoints(
                         .at("/v1/ns/raft/state")
                         .immediate(this::peers),
                 get(ADMIN, "Shows the role and term of this node")
-                        .at("/v1/ns/raft/peer")
+                        .at("/v1/ns/raft/peer", "/v1/ns/operator/cluster/state")
                         .immediate(this::own),
                 get(ADMIN, "Shows the leader").at("/v1/ns/raft/leader").immediate(this::leader),
                 get(ADMIN, "Lists the role and term of each node, with pagination")
@@ -95,7 +95,10 @@ public record RaftStateEndpoints(
         Cluster cluster = view.now();
         List<Node> found =
                 cluster.nodes().stream()
-                        .filter(node -> node.address().toString().contains(request.get(KEYWORD)))
+                        .filter(
+                                node ->
+                                        node.address().toString().contains(request.get(KEYWORD))
+                                                || node.address().isNamedBy(request.get(KEYWORD)))
                         .toList();
         List<Node> page = Page.of(found, request.get(REQUIRED_PAGE)).items();
         BiConsumer<JsonWriter, Node> item = (json, node) -> entry(json, cluster, node);

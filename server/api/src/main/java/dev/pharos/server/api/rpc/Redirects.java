@@ -427,9 +427,7 @@ public final class Redirects implements AutoCloseable {
     }
 
     private static boolean hasOwnHost(Cluster cluster, NodeAddress address) {
-        return cluster.nodes().stream()
-                        .filter(node -> node.address().host().equals(address.host()))
-                        .count()
+        return cluster.nodes().stream().filter(node -> node.address().hasHostOf(address)).count()
                 == 1;
     }
 

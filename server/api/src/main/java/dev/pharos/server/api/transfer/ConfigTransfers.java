@@ -206,7 +206,8 @@ public final class ConfigTransfers {
     public record Selected(long id, Optional<String> group, Optional<String> dataId) {}
 
     /** Copies configurations to new names or to another namespace. Blocks the caller. */
-    public TransferOutcome clone(List<Selected> selected, Caller caller, Target target) {
+    public TransferOutcome clone(
+            List<Selected> selected, Optional<Namespace> source, Caller caller, Target target) {
         if (selected.isEmpty()) {
             return TransferOutcome.refused(Refusal.NOTHING_SELECTED, List.of());
         }
@@ -218,7 +219,8 @@ public final class ConfigTransfers {
         List<FileRemark> remarks = new ArrayList<>();
         List<GrayName> leftOut = new ArrayList<>();
         for (Selected one : selected.stream().distinct().toList()) {
-            Optional<Configuration> found = configs.findById(caller, one.id());
+            Optional<Configuration> found =
+                    configs.findById(caller, one.id()).filter(config -> config.isIn(source));
             if (found.isEmpty()) {
                 Phrase reason = new Phrase("no configuration has this id");
                 remarks.add(

@@ -64,14 +64,20 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                     Target::new);
     private static final Param<Target> CLONE_TARGET =
             Param.of(
-                    text("namespaceId")
+                    Field.raw("namespaceId")
                             .required()
                             .in(CONFIG_V1, text("tenant").required())
-                            .in(Api.CONSOLE_V3, text("targetNamespaceId").required())
+                            .in(Api.CONSOLE_V3, Field.raw("targetNamespaceId").required())
                             .map(Namespace::of),
                     POLICY,
                     AUTHOR,
                     Target::new);
+    private static final Param<Optional<Namespace>> CLONE_SOURCE =
+            text("sourceNamespaceId")
+                    .about("if given, the ids of other namespaces are ignored")
+                    .nonBlank()
+                    .as(Namespace::of)
+                    .optional();
     private static final Param<List<Selected>> SELECTED =
             selection("cfgId", "group", "dataId")
                     .in(Api.ADMIN_V3, selection("configId", "targetGroupName", "targetDataId"));
@@ -124,12 +130,12 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                         .async(this::importV1),
                 post(USER, "Copies configurations to a namespace, optionally under new names")
                         .at("/v3/admin/cs/config/clone", "/v3/console/cs/config/clone")
-                        .takes(CLONE_TARGET, SELECTED)
+                        .takes(CLONE_TARGET, SELECTED, CLONE_SOURCE)
                         .blocking(r -> respond(r, clone(r, r.get(SELECTED)))),
                 post(USER, "Copies configurations to a namespace, optionally under new names")
                         .at(V1)
                         .when(isClone)
-                        .takes(SELECTED, CLONE_TARGET)
+                        .takes(SELECTED, CLONE_TARGET, CLONE_SOURCE)
                         .async(request -> cloneV1(request, request.get(SELECTED))),
                 get(
                                 USER,
@@ -137,7 +143,7 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                                         + " that Nacos 1.1.3 uses")
                         .at(V1)
                         .when(isClone)
-                        .takes(IDS, CLONE_TARGET)
+                        .takes(IDS, CLONE_TARGET, CLONE_SOURCE)
                         .async(this::cloneByIds));
     }
 
@@ -168,7 +174,8 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
     }
 
     private TransferOutcome clone(Request request, List<Selected> selected) {
-        return transfers.clone(selected, request.caller(), request.get(CLONE_TARGET));
+        return transfers.clone(
+                selected, request.get(CLONE_SOURCE), request.caller(), request.get(CLONE_TARGET));
     }
 
     private CompletionStage<HttpResponse> cloneByIds(Request request) {

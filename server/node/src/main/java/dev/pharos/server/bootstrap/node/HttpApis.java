@@ -227,7 +227,8 @@ public final class HttpApis {
                 new ServiceWriteEndpoints(catalog),
                 new ServiceReadEndpoints(instances, catalog, clients),
                 new CatalogEndpoints(catalog),
-                new ClientEndpoints(instances, services.subscriptions(), clients),
+                new ClientEndpoints(
+                        services.accounts().access(), instances, services.subscriptions(), clients),
                 new NamingOperatorEndpoints(
                         instances,
                         catalog,
@@ -253,7 +254,7 @@ public final class HttpApis {
                 new GrayListEndpoints(services.configs()),
                 new HistoryEndpoints(configs),
                 new TransferEndpoints(transfers, runtime.tasks()),
-                new ListenerEndpoints(clients),
+                new ListenerEndpoints(services.accounts().access(), clients),
                 new CapacityEndpoints(services.capacities()),
                 new ConfigOperatorEndpoints());
     }

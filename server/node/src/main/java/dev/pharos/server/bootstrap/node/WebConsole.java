@@ -30,6 +30,7 @@ import dev.pharos.server.healthcheck.SocketProber;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.LocalClients;
 import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.NacosRulesCheck;
 import dev.pharos.server.service.NamespaceNameCheck;
 import dev.pharos.server.service.ReadableCounts;
 import dev.pharos.server.service.config.ConfigVersionService;
@@ -167,6 +168,13 @@ final class WebConsole {
                                 node.services().configs().reads(),
                                 node.services().instances().reads()));
         node.onClose(names.start(node.findings())::close);
+        var rules =
+                new NacosRulesCheck(
+                        node.runtime(),
+                        node.state().configs()::namespaces,
+                        node.state().naming(),
+                        node.dispatcher());
+        node.onClose(rules.start(node.findings())::close);
         var unconfirmed =
                 new UnconfirmedCheck(
                         node.runtime(),

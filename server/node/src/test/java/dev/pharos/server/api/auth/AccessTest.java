@@ -47,6 +47,9 @@ final class AccessTest {
                     "GET /v1/ns/ops/switches",
                     "GET /v1/ns/api/allDomNames",
                     "GET /v1/cs/capacity",
+                    "GET /v1/cs/listener", // These three lists have only readable configurations.
+                    "GET /v3/admin/cs/listener",
+                    "GET /v3/console/cs/config/listener/ip",
                     "GET /v2/ns/operator/switches",
                     "GET /v2/ns/ops/switches",
                     "GET /v2/console/namespace/list",
@@ -207,7 +210,7 @@ final class AccessTest {
 
     private static String path(Operation operation) {
         String path = operation.path().replace("*", "G%40%40s");
-        boolean needsVersion = path.matches(".*/ai/.*/(publish|label)");
+        boolean needsVersion = path.matches(".*/ai/.*/(publish|label|version)");
         return path + "?" + PARAMETERS + (needsVersion ? "&version=1" : "");
     }
 }

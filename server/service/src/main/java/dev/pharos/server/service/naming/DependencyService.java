@@ -1,6 +1,7 @@
 package dev.pharos.server.service.naming;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.pharos.core.model.IpAddresses;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.CopyMark;
@@ -73,7 +74,7 @@ public record DependencyService(
             if (original.isPresent()) {
                 String id = registered.client().value();
                 // The id of a registration without a connection has the form IP:PORT#EPHEMERAL.
-                String owner = id.contains("#") ? original.get().ip() : id;
+                String owner = id.contains("#") ? IpAddresses.canonical(original.get().ip()) : id;
                 provided.computeIfAbsent(owner, _ -> new TreeSet<>()).add(registered.service());
                 if (registered.service().equals(service)) {
                     providers.addAll(List.of(owner, original.get().ip()));
@@ -83,7 +84,8 @@ public record DependencyService(
         Function<Subscriber, Set<ServiceName>> servicesOf =
                 client ->
                         provided.getOrDefault(
-                                client.isGrpc() ? client.id() : client.ip(), Set.of());
+                                client.isGrpc() ? client.id() : IpAddresses.canonical(client.ip()),
+                                Set.of());
         // Both queries run at the same time, so that a silent node costs only one timeout.
         var askedInterests = clients.interests(List.copyOf(providers));
         var subscribers = StageFailures.await(clients.subscribers(service));

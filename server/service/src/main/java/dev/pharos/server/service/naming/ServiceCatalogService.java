@@ -2,6 +2,7 @@ package dev.pharos.server.service.naming;
 
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.IpAddresses;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
@@ -240,6 +241,30 @@ public record ServiceCatalogService(
         }
         return access.readable(
                 caller, all, List.copyOf(views), view -> Resource.of(view.value().name()));
+    }
+
+    /**
+     * Returns an address in the spelling with which it is registered, or unchanged if it is
+     * unknown. Commands need that spelling, because the state machines of all releases identify an
+     * instance by its text.
+     */
+    public Instance.Address asRegistered(ServiceName service, Instance.Address address) {
+        if (address.ip().indexOf(':') < 0) {
+            return address;
+        }
+        List<String> spellings =
+                stateMachine.instances(service).stream()
+                        .filter(one -> one.port() == address.port())
+                        .map(Instance::ip)
+                        .toList();
+        if (spellings.contains(address.ip())) {
+            return address;
+        }
+        return spellings.stream()
+                .filter(ip -> IpAddresses.same(ip, address.ip()))
+                .findFirst()
+                .map(ip -> new Instance.Address(ip, address.port(), address.cluster()))
+                .orElse(address);
     }
 
     /** Counts the services and instances on this node, even if it has not caught up yet. */

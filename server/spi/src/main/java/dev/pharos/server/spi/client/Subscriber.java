@@ -2,6 +2,7 @@ package dev.pharos.server.spi.client;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pharos.core.model.IpAddresses;
 import java.util.Set;
 
 /**
@@ -21,8 +22,8 @@ public record Subscriber(@JsonIgnore String id, String ip, int port, String agen
         return id.indexOf('_') > 0;
     }
 
-    /** Returns whether the set contains the IP address or the id of this client. */
+    /** Returns whether the set contains the canonical IP address or the id of this client. */
     public boolean isIn(Set<String> ipsOrIds) {
-        return ipsOrIds.contains(ip) || ipsOrIds.contains(id);
+        return ipsOrIds.contains(IpAddresses.canonical(ip)) || ipsOrIds.contains(id);
     }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.server.spi.cluster;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.IpAddresses;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeAddress;
 import java.util.Comparator;
@@ -100,7 +101,7 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
 
     /** Returns whether the host is a loopback address, which other machines cannot reach. */
     public boolean isLoopback() {
-        String host = address.host();
+        String host = IpAddresses.canonical(address.host());
         return host.matches("127\\." + NUMBERS) || host.matches("(0*:)+:?0*1");
     }
 

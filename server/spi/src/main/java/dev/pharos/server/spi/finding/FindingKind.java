@@ -1037,6 +1037,14 @@ public enum FindingKind {
                     + " and has no services, so no name resolves in it",
             "set nacos.naming.dns.namespace to the namespace's id (not its name), or create the"
                     + " namespace"),
+    NACOS_WOULD_REFUSE(
+            WARNING,
+            OBSERVER,
+            "clients in the namespace \"{place}\" use a value that Nacos 2.5.1 refuses, so they may"
+                    + " be misconfigured: {example}\nPharos serves these clients. The value may be"
+                    + " a placeholder that was not filled in",
+            "if the value is a mistake, correct the settings of these clients. Otherwise you need"
+                    + " to change the value only before you move to Nacos 2.5.1 or newer"),
     NAMESPACE_NAME_USED(
             BROKEN,
             OBSERVER,

@@ -1,6 +1,7 @@
 package dev.pharos.server.spi.naming;
 
 import dev.pharos.core.naming.Instance;
+import dev.pharos.server.spi.NodeAddress;
 import java.util.function.Predicate;
 
 /**
@@ -21,6 +22,9 @@ public record AddressFilter(String wanted) implements Predicate<Instance.Address
         if (wanted.isEmpty() || wanted.equalsIgnoreCase(ip)) {
             return true;
         }
+        if (isOtherSpelling(ip, address.port())) {
+            return true;
+        }
         // Compare the prefix first, which rejects most addresses without allocating a string. This
         // matters because a search of the instance events tests the address of every event.
         if (!wanted.regionMatches(true, 0, ip, 0, Math.min(wanted.length(), ip.length()))) {
@@ -31,6 +35,12 @@ public record AddressFilter(String wanted) implements Predicate<Instance.Address
         return isBeginning
                 ? whole.regionMatches(true, 0, wanted, 0, wanted.length())
                 : whole.equalsIgnoreCase(wanted);
+    }
+
+    /** Compares whole addresses, with or without the port, if IPv6 is involved. */
+    private boolean isOtherSpelling(String ip, int port) {
+        boolean hasIpv6 = ip.indexOf(':') >= 0 || wanted.indexOf(':') != wanted.lastIndexOf(':');
+        return hasIpv6 && new NodeAddress(ip, port).isNamedBy(wanted);
     }
 
     /** Removes brackets, because IPv6 addresses can be written with or without them. */

@@ -103,4 +103,14 @@ final class SeedNodesTest {
     private static SeedNodes list(String text) {
         return SeedNodes.parse(text, "cluster.conf", 8848);
     }
+
+    @Test
+    void comparesAddressesButKeepsTheirSpelling() {
+        SeedNodes brief = SeedNodes.parse("[fd00::2]:8848,[fd00::1:5]:8848", "list", 8848);
+        assertThat(SeedNodes.parse("fd00:0:0:0:0:0:0:2,fd00::0001:5,fd00::2", "list", 8848))
+                .isEqualTo(brief)
+                .hasSameHashCodeAs(brief);
+        assertThat(brief.toString()).contains("[fd00::2]:8848");
+        assertThat(SeedNodes.parse("fe80::1%a,fe80::1%b", "list", 8848).seeds()).hasSize(2);
+    }
 }
