@@ -108,6 +108,37 @@ final class WholeSkillTest {
     }
 
     @Test
+    void consoleRefusesAnEditThatBreaksTheIndex() {
+        assertThat(
+                        node.answer(
+                                "PATCH",
+                                "/v3/console/ops/config",
+                                "groupName=skill_pdf&dataId=skill_index.json&content=x"))
+                .startsWith("4")
+                .contains("skill pdf needs");
+    }
+
+    @Test
+    void rollbackMakesNothingPublic() {
+        node.answer("PUT", SKILLS + "/scope", "skillName=pdf&scope=PRIVATE");
+        String history =
+                node.answer(
+                        "GET",
+                        "/v1/cs/history?search=accurate&group=skill_pdf&dataId=pharos_state.json",
+                        "");
+        String row =
+                Json.parse(history.substring(4)).objects("pageItems").getFirst().text("id", "");
+
+        assertThat(
+                        node.answer(
+                                "PATCH",
+                                "/v3/console/ops/config",
+                                "groupName=skill_pdf&dataId=pharos_state.json&row=" + row))
+                .startsWith("200 ");
+        assertThat(index("public")).doesNotContain("pdf");
+    }
+
+    @Test
     void reportsADamagedSkillAndServesTheOthers() throws Exception {
         publish("public", "intact", "x");
         node.answer("PUT", SKILLS + "/scope", "skillName=intact&scope=PUBLIC");

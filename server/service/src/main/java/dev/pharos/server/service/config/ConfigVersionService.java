@@ -6,10 +6,13 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.core.review.ConfigChange;
 import dev.pharos.server.service.config.edit.ConfigEdit;
+import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -45,11 +48,35 @@ public record ConfigVersionService(ConfigService configs) {
      *     describes which fields are taken from that row.
      */
     public void edit(Caller caller, ConfigEdit.Patch patch, Optional<Long> row) {
-        Optional<HistoryRow.Body> former = row.map(number -> version(caller, patch.key(), number));
+        Optional<HistoryRow.Body> former =
+                row.map(number -> asCopy(version(caller, patch.key(), number)));
         StageFailures.await(configs.catchUp());
         Optional<Configuration> current = configs.findFormal(caller, patch.key());
-        ConfigEdit edit =
+        ConfigEdit.Patch edit =
                 former.map(body -> new Rollback(body, current).complete(patch)).orElse(patch);
+        if (edit.text().isPresent()
+                && current.filter(InternalConfig::is)
+                        .filter(one -> one.content().isReadable())
+                        .isPresent()) {
+            Optional<ConfigChange.Version> before = current.map(ConfigChange.Version::of);
+            configs.internal()
+                    .requireWhole(
+                            Map.of(
+                                    edit.key(),
+                                    Optional.of(
+                                            configs.editor()
+                                                    .rules()
+                                                    .apply(edit, before)
+                                                    .over(before))));
+        }
         StageFailures.await(configs.write(caller, edit));
+    }
+
+    /** Treats a former version as a copy, so that a rollback does not make a skill public again. */
+    private HistoryRow.Body asCopy(HistoryRow.Body former) {
+        return former.with(
+                former.content()
+                        .withText(
+                                configs.internal().copied(former.key(), former.content().text())));
     }
 }
