@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,9 +30,14 @@ import java.util.stream.Stream;
  * @param zone the time zone that Nacos would use for times with this URL, or empty for the
  *     database's zone
  * @param ignored the names of the parameters that Pharos ignores
+ * @param mentionsTls whether the URL has any TLS parameter
  */
 public record MysqlUrl(
-        String url, Properties parameters, Optional<ZoneId> zone, List<String> ignored) {
+        String url,
+        Properties parameters,
+        Optional<ZoneId> zone,
+        List<String> ignored,
+        boolean mentionsTls) {
     /**
      * The name of the parameter that sets the TLS mode. It is missing from {@link #parameters} if
      * the URL has no mode, or has the mode {@code PREFERRED}.
@@ -58,9 +64,6 @@ public record MysqlUrl(
     private static final Map<String, String> NAMES =
             Map.ofEntries(
                     entry("allowPublicKeyRetrieval", "allowPublicKeyRetrieval"),
-                    entry("clientCertificateKeyStorePassword", "keyStorePassword"),
-                    entry("clientCertificateKeyStoreType", "keyStoreType"),
-                    entry("clientCertificateKeyStoreUrl", "keyStore"),
                     entry("connectTimeout", "connectTimeout"),
                     entry("connectionAttributes", "connectionAttributes"),
                     entry("localSocketAddress", "localSocketAddress"),
@@ -68,15 +71,10 @@ public record MysqlUrl(
                     entry("sessionVariables", "sessionVariables"),
                     entry("socketTimeout", "socketTimeout"),
                     entry("tcpKeepAlive", "tcpKeepAlive"),
-                    entry("trustCertificateKeyStorePassword", "trustStorePassword"),
-                    entry("trustCertificateKeyStoreType", "trustStoreType"),
-                    entry("trustCertificateKeyStoreUrl", "trustStore"),
                     entry("useCompression", "useCompression"));
 
-    private static final String USE_SSL = "useSSL";
-    private static final String REQUIRE_SSL = "requireSSL";
-    private static final String VERIFY = "verifyServerCertificate";
-    private static final Set<String> ENCRYPTION = Set.of(SSL_MODE, USE_SSL, REQUIRE_SSL, VERIFY);
+    /** One parameter of a host in the form {@code address=(host=db)(requireSSL=true)}. */
+    private static final Pattern OF_HOST = Pattern.compile("\\(\\s*(\\w+)\\s*=([^)]*)\\)");
 
     /** The older and the newer name of the parameter for the time zone. */
     private static final List<String> ZONES = List.of("serverTimezone", "connectionTimeZone");
@@ -98,13 +96,6 @@ public record MysqlUrl(
                     "useLegacyDatetimeCode",
                     "useUnicode",
                     "zeroDateTimeBehavior");
-
-    private static final Map<String, String> SSL_MODES =
-            Map.of(
-                    "disabled", "disable",
-                    "required", "trust",
-                    "verify_ca", "verify-ca",
-                    "verify_identity", "verify-full");
 
     /**
      * Translates a URL. Throws {@code IllegalArgumentException} if it is not the URL of a single
@@ -135,12 +126,15 @@ public record MysqlUrl(
         for (String parameter : (end < 0 ? "" : given.substring(end + 1)).split("&", -1)) {
             String[] parts = parameter.split("=", 2);
             if (!parameter.isBlank()) {
-                written.put(spelling(parts[0].strip()), parts.length == 1 ? "" : decoded(parts[1]));
+                written.put(
+                        spelling(parts[0].strip()),
+                        parts.length == 1 ? "" : decoded(parts[1].strip()));
             }
         }
         Properties parameters = new Properties();
         parameters.putAll(DEFAULTS);
         List<String> ignored = new ArrayList<>();
+        base = takeTlsOfHost(base, written, ignored);
         Optional<ZoneId> zone = Optional.empty();
         for (Map.Entry<String, String> parameter : written.entrySet()) {
             String name = parameter.getKey();
@@ -152,21 +146,42 @@ public record MysqlUrl(
                 } catch (DateTimeException _) {
                     ignored.add(name + "=" + DatabaseUrls.masked(parameter.getValue()));
                 }
-            } else if (!GIVEN.contains(name) && !ENCRYPTION.contains(name)) {
+            } else if (!GIVEN.contains(name) && !MysqlTls.NAMES.contains(name)) {
                 ignored.add(name);
             }
         }
-        encryption(written).ifPresent(mode -> parameters.setProperty(SSL_MODE, mode));
+        parameters.putAll(new MysqlTls(written, ignored::add).translate());
         return new MysqlUrl(
-                PRESENT_PREFIX + base.substring(base.indexOf("//") + 2), parameters, zone, ignored);
+                PRESENT_PREFIX + base.substring(base.indexOf("//") + 2),
+                parameters,
+                zone,
+                ignored,
+                MysqlTls.NAMES.stream().anyMatch(written::containsKey));
     }
 
     /**
-     * Returns the standard spelling of a parameter name. MySQL's driver ignores the case of these
-     * names.
+     * Moves the TLS parameters of a single host to {@code written}, and returns the URL without
+     * them. With several hosts, the MariaDB driver supports only a mode for each host.
      */
+    private static String takeTlsOfHost(
+            String base, Map<String, String> written, List<String> ignored) {
+        boolean isSingle = !OF_HOST.matcher(base).replaceAll("").contains(",");
+        String rest = base;
+        for (MatchResult found : OF_HOST.matcher(base).results().toList()) {
+            String name = spelling(found.group(1));
+            if (isSingle && MysqlTls.NAMES.contains(name)) {
+                written.put(name, decoded(found.group(2).strip()));
+                rest = rest.replace(found.group(), "");
+            } else if (MysqlTls.NAMES.contains(name) && !name.equals(SSL_MODE)) {
+                ignored.add(name);
+            }
+        }
+        return rest;
+    }
+
+    /** Returns the standard spelling of a parameter name. Pharos ignores the case of names. */
     private static String spelling(String name) {
-        return Stream.of(NAMES.keySet(), ENCRYPTION, ZONES, GIVEN)
+        return Stream.of(NAMES.keySet(), MysqlTls.NAMES, ZONES, GIVEN)
                 .flatMap(Collection::stream)
                 .filter(name::equalsIgnoreCase)
                 .findFirst()
@@ -199,26 +214,6 @@ public record MysqlUrl(
                             ZoneId.of(
                                     name.replaceFirst("([+-])(\\d:)", "$10$2"), ZoneId.SHORT_IDS));
         };
-    }
-
-    private static Optional<String> encryption(Map<String, String> written) {
-        String mode = written.getOrDefault(SSL_MODE, "").toLowerCase(Locale.ROOT);
-        if (!mode.isEmpty()) {
-            return mode.equals("preferred")
-                    ? Optional.empty()
-                    : Optional.of(SSL_MODES.getOrDefault(mode, mode));
-        }
-        if (written.getOrDefault(USE_SSL, "").equalsIgnoreCase("false")) {
-            return Optional.of("disable");
-        }
-        boolean isWanted = isTrue(written, USE_SSL) || isTrue(written, REQUIRE_SSL);
-        return isWanted
-                ? Optional.of(isTrue(written, VERIFY) ? "verify-ca" : "trust")
-                : Optional.empty();
-    }
-
-    private static boolean isTrue(Map<String, String> written, String name) {
-        return written.getOrDefault(name, "").equalsIgnoreCase("true");
     }
 
     /** Returns whether the server is on this machine. */

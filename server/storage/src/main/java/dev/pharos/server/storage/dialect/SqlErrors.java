@@ -31,6 +31,7 @@ public final class SqlErrors {
 
     private static final int NO_SUCH_TABLE = 1146;
     private static final int ACCESS_DENIED = 1045;
+    private static final int UNKNOWN_PLUGIN = 1251;
     private static final int INSECURE_TRANSPORT = 3159;
     private static final int OPTION_PREVENTS = 1290;
     private static final String LOGIN_FAILED = "28";
@@ -221,8 +222,26 @@ public final class SqlErrors {
      * versions.
      */
     static boolean isEncryptionMissing(SQLException e) {
-        return e.getCause() instanceof SSLException
-                || String.valueOf(e.getMessage()).contains("ssl not enabled in the server");
+        return e.getCause() instanceof SSLException || offersNoTls(e);
+    }
+
+    static boolean offersNoTls(SQLException e) {
+        return String.valueOf(e.getMessage()).contains("ssl not enabled in the server");
+    }
+
+    /** Adds the remedy if the driver lacks the authentication plugin of a MySQL account. */
+    static SQLException explainLogin(SQLException e) {
+        if (e.getErrorCode() != UNKNOWN_PLUGIN) {
+            return e;
+        }
+        Phrase reason =
+                new Phrase(
+                                "Pharos does not support the authentication plugin that"
+                                        + " the database asks for ({reason}). Check db.user, and"
+                                        + " change the account with ALTER USER … IDENTIFIED WITH"
+                                        + " caching_sha2_password BY …")
+                        .with("reason", firstLine(e));
+        return new PhrasedSqlException(reason, "28000", UNKNOWN_PLUGIN);
     }
 
     /**

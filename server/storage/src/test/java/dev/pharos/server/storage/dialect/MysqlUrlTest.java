@@ -3,12 +3,17 @@ package dev.pharos.server.storage.dialect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pharos.server.spi.finding.FindingKind;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** URLs that operators have written for the driver of MySQL. */
 final class MysqlUrlTest {
@@ -44,15 +49,81 @@ final class MysqlUrlTest {
                                 "allowPublicKeyRetrieval", "true"));
     }
 
+    /** A dash is a missing parameter. Each row applies to all combinations of its values. */
+    @ParameterizedTest
+    @CsvSource({
+        "false, - true false, - true false, disable",
+        "- true, - true false, true, verify-ca",
+        "- true, true, - false, trust",
+        "- true, - false, - false, ''"
+    })
+    void translatesEveryCombinationOfModeAndFlags(
+            String uses, String requires, String verifies, String expected) {
+        for (String use : spellings("useSSL", uses)) {
+            for (String require : spellings("requireSSL", requires)) {
+                for (String verify : spellings("verifyServerCertificate", verifies)) {
+                    String flags = use + require + verify;
+                    assertThat(mode(flags)).as(flags).isEqualTo(expected);
+                    assertThat(
+                                    List.of(
+                                            "DISABLED",
+                                            "Preferred",
+                                            "required",
+                                            "VERIFY_CA ",
+                                            "VERIFY_IDENTITY"))
+                            .as(flags)
+                            .map(name -> mode("sslMode=" + name + flags))
+                            .containsExactly("disable", "", "trust", "verify-ca", "verify-full");
+                }
+            }
+        }
+    }
+
+    private static List<String> spellings(String name, String values) {
+        return Stream.of(values.replace("true", "true YES").replace("false", "False no").split(" "))
+                .map(value -> value.equals("-") ? "" : "&" + name + "=" + value)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "tlsVersions=TLSv1, TLSv1.2,TLSv1.3 | enabledSslProtocolSuites | TLSv1.2,TLSv1.3",
+                "enabledTLSProtocols=TLSv1.2 | enabledSslProtocolSuites | TLSv1.2",
+                "tlsVersions=TLSv1.3&enabledTLSProtocols=TLSv1.2 |"
+                        + " enabledSslProtocolSuites | TLSv1.3",
+                "tlsCiphersuites=X,TLS_AES_128_GCM_SHA256 | enabledSslCipherSuites |"
+                        + " TLS_AES_128_GCM_SHA256",
+                "enabledSSLCipherSuites=TLS_AES_128_GCM_SHA256 | enabledSslCipherSuites |"
+                        + " TLS_AES_128_GCM_SHA256",
+                "fallbackToSystemTrustStore=no | fallbackToSystemTrustStore | false",
+                "fallbackToSystemKeyStore=YES | fallbackToSystemKeyStore | true",
+                "clientCertificateKeyStoreUrl=file:/a | keyStore | file:/a",
+                "clientCertificateKeyStoreType=JKS | keyStoreType | JKS",
+                "trustCertificateKeyStoreType=PKCS12 | trustStoreType | PKCS12",
+                "trustCertificateKeyStoreUrl= | trustStore |"
+            })
+    void translatesTheOtherTlsParameters(String written, String name, String value) {
+        MysqlUrl url = MysqlUrl.of(BASE + "?" + written);
+        assertThat(url.parameters().getProperty(name)).isEqualTo(value);
+        assertThat(url.ignored()).isEmpty();
+    }
+
     @Test
-    void translatesTheEncryption() {
-        assertThat(mode("sslMode=PREFERRED")).isEmpty();
-        assertThat(mode("useSSL=true")).isEqualTo("trust");
-        assertThat(mode("useSSL=false&requireSSL=true")).isEqualTo("disable");
-        assertThat(mode("verifyServerCertificate=true&useSSL=true")).isEqualTo("verify-ca");
-        assertThat(mode("sslMode=VERIFY_CA")).isEqualTo("verify-ca");
-        assertThat(mode("sslMode=VERIFY_IDENTITY")).isEqualTo("verify-full");
-        assertThat(mode("requireSSL=true")).isEqualTo("trust");
+    void namesTlsParametersWithUnusableValues() {
+        for (String written : List.of("requireSSL=1", "tlsVersions=TLSv1", "tlsCiphersuites=X")) {
+            assertThat(MysqlUrl.of(BASE + "?" + written).ignored()).containsExactly(written);
+        }
+    }
+
+    @Test
+    void readsTlsParametersBesideTheHost() {
+        String host = "jdbc:mysql://address=(host=db)(requireSSL=true)";
+        MysqlUrl url = MysqlUrl.of(host + "/nacos?requireSSL=false");
+        assertThat(url.parameters()).containsEntry("sslMode", "trust");
+        assertThat(url.url()).isEqualTo("jdbc:mariadb://address=(host=db)/nacos");
+        assertThat(MysqlUrl.of(host + ",other/nacos").ignored()).containsExactly("requireSSL");
     }
 
     @Test
@@ -142,5 +213,13 @@ final class MysqlUrlTest {
                         MysqlUrl.of("jdbc:mysql://db/nacos?serverTimezone=UTC?password=s3cret")
                                 .ignored())
                 .containsExactly("serverTimezone=UTC?password=******");
+    }
+
+    @Test
+    void namesTheRemedyForAnUnknownAuthenticationPlugin() {
+        SQLException explained =
+                SqlErrors.explainLogin(new SQLException("sha256_password", "08004", 1251));
+        assertThat(explained.getMessage()).contains("sha256_password", "caching_sha2_password");
+        assertThat(SqlErrors.findingOf(explained)).isEqualTo(FindingKind.DATABASE_DENIED);
     }
 }
