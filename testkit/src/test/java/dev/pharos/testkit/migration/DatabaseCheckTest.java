@@ -68,6 +68,13 @@ final class DatabaseCheckTest {
             assertThat(server.rows("nacos", "SHOW TABLES LIKE 'pharos%'")).isEmpty();
 
             assertThat(withSlowCount(server, check).text()).containsPattern("config_info +8");
+
+            // A cluster uses its database even if the settings name no platform.
+            Files.writeString(
+                    conf,
+                    Files.readString(conf).replaceAll("(?m)^spring.*platform.*$", "")
+                            + "\ndb.num=1\nnacos.member.list=127.0.0.1:20848\n");
+            assertThat(Cli.run(check).text()).containsPattern("config_info +8");
         }
     }
 

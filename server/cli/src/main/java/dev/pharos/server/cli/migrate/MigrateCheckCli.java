@@ -35,7 +35,7 @@ final class MigrateCheckCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, SettingException {
-        DatabaseReport report = Databases.inspect(StartCheck.database(options.check().loaded()));
+        DatabaseReport report = Databases.inspect(StartCheck.database(options.withDatabase()));
         format.result(json -> write(json, report));
         print(report);
         return report.obstacles().isEmpty() ? 0 : ExitCodes.NEGATIVE;
