@@ -214,6 +214,18 @@ final class ApiTokenTest {
     }
 
     @Test
+    void anExpiryEndsConnections() throws Exception {
+        try (GrpcTestClient other = site.connect(site.createToken("longer", "apps", "90d"))) {
+            assertThat(LoginSite.subscribe(other)).contains("\"resultCode\":200");
+            try (GrpcTestClient client = site.connect(site.createToken("shorter", "apps", "4s"))) {
+                assertThat(LoginSite.subscribe(client)).contains("\"resultCode\":200");
+                await().until(() -> client.end().isDone());
+            }
+            assertThat(LoginSite.subscribe(other)).contains("\"resultCode\":200");
+        }
+    }
+
+    @Test
     void losesARemovedRole() {
         String secret = site.createToken("former", "gone", "");
         site.grant("gone", "rw");

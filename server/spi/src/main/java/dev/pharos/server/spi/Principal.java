@@ -16,7 +16,8 @@ public sealed interface Principal {
     String user();
 
     /**
-     * Returns whether the caller's API token has been revoked since the request was authenticated.
+     * Returns whether the caller's API token has been revoked or has expired since the request was
+     * authenticated.
      */
     default boolean isRevoked() {
         return false;

@@ -43,7 +43,9 @@ public final class ConnectionLogin implements Principal.Observed.Connection {
 
     void closeIfRevoked() {
         if (bearers.values().stream().anyMatch(Principal::isRevoked)) {
-            connection.close("the client's API token has been revoked", ConnectionEnd.ORDERLY);
+            connection.close(
+                    "the client's API token has been revoked or has expired",
+                    ConnectionEnd.ORDERLY);
         }
     }
 }

@@ -29,12 +29,16 @@ import java.util.Optional;
 final class LoginFeatures {
     private static final Duration PROVIDER_CHECKS = Duration.ofSeconds(30);
     private static final Duration EXPIRY_CHECKS = Duration.ofMinutes(10);
+    private static final Duration CONNECTION_CHECKS = Duration.ofSeconds(1);
 
     private final NodeCore node;
     private final NodeRuntime runtime;
     private final AccountServices accounts;
     private final RpcDispatcher payloads;
     private final RepeatingTimer timer = new RepeatingTimer();
+
+    /** The time of the last call of {@link #hasNewlyExpiredToken}. */
+    private long checkedMillis;
 
     LoginFeatures(NodeCore node, RpcDispatcher payloads) {
         this.node = node;
@@ -51,6 +55,12 @@ final class LoginFeatures {
         Optional<ProviderLogins> signOn =
                 settings.isOn() ? Optional.of(startSignOn(settings)) : Optional.empty();
         watchAccounts(signOn);
+        timer.start(
+                runtime,
+                CONNECTION_CHECKS,
+                runtime.tasks(),
+                this::hasNewlyExpiredToken,
+                payloads::closeRevoked);
         return Operation.of(
                 "Accounts",
                 new SignOnEndpoints(signOn, settings.name()),
@@ -101,6 +111,15 @@ final class LoginFeatures {
                 });
         timer.startNow(runtime, EXPIRY_CHECKS, checkExpiry);
         signOn.ifPresent(ProviderLogins::checkRights);
+    }
+
+    /** Returns whether an API token has expired since the last call. Runs on the timer thread. */
+    private boolean hasNewlyExpiredToken() {
+        long before = checkedMillis;
+        long now = runtime.millis();
+        checkedMillis = now;
+        return node.state().of(AccessState.SUBJECT).view().tokens().values().stream()
+                .anyMatch(token -> token.isExpired(now) && !token.isExpired(before));
     }
 
     private LoginReportService reports() {

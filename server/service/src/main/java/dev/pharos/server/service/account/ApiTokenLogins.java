@@ -101,7 +101,10 @@ public final class ApiTokenLogins {
     }
 
     Principal principal(ApiToken token) {
-        return new Principal.Bearer(token.user(), token.roles(), () -> current(token).isEmpty());
+        return new Principal.Bearer(
+                token.user(),
+                token.roles(),
+                () -> token.isExpired(runtime.millis()) || current(token).isEmpty());
     }
 
     private Optional<ApiToken> current(ApiToken token) {
