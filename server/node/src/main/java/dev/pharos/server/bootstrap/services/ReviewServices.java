@@ -94,6 +94,7 @@ public record ReviewServices(
      * </ul>
      */
     public List<FindingWatch> watch(NodeRuntime runtime, Findings findings) {
+        requests.guard().copy().awaitFirstRead();
         LeftoverGrays leftovers =
                 new LeftoverGrays(grays.configs().editor().rules().stateMachine(), requests.gray());
         return List.of(

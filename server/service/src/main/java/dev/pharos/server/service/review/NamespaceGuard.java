@@ -52,11 +52,15 @@ public record NamespaceGuard(
     /**
      * Checks that the caller may change the endpoints of an MCP server or an agent. In a protected
      * namespace, this needs a role that is exempt from the protection. Throws a {@code Denied}
-     * fault if the caller has no such role.
+     * fault if the caller has no such role, and an {@code Unavailable} fault if this node cannot
+     * tell yet whether the namespace is protected.
      */
     public void admitEndpoints(Caller caller, ServiceName service) {
         log.stateMachine().requireCaughtUp();
 
+        if (!log.stateMachine().view().isProtected(service.namespace())) {
+            copy.requireRead();
+        }
         if (!isProtected(service.namespace())) {
             return;
         }

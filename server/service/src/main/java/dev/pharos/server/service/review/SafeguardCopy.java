@@ -5,10 +5,12 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.review.Safeguard;
+import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.store.SafeguardStore;
 import dev.pharos.server.text.ShellWords;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +43,8 @@ public final class SafeguardCopy {
      * changed in the replicated log.
      */
     private static final int CHECKS_BETWEEN_READS = 10;
+
+    private static final Duration FIRST_READ_MAX = Duration.ofSeconds(1);
 
     private final ReviewLog log;
     private final Optional<SafeguardStore> store;
@@ -82,6 +86,24 @@ public final class SafeguardCopy {
      */
     Set<Safeguard> lost() {
         return lost;
+    }
+
+    /** Throws an {@code Unavailable} fault until the database has been read. Never blocks. */
+    void requireRead() {
+        if (!isRead) {
+            throw FaultException.unavailable(
+                    new Phrase(
+                            "this node has not yet read from the database which"
+                                    + " namespaces are protected"),
+                    new Phrase("try again in a moment, or use another node"));
+        }
+    }
+
+    /**
+     * Waits briefly for the first read, so that a starting node need not refuse its first clients.
+     */
+    public void awaitFirstRead() {
+        StageFailures.awaitQuietly(ready().toCompletableFuture(), FIRST_READ_MAX);
     }
 
     /** Completes once the database has been read. Never blocks. */

@@ -103,6 +103,10 @@ public record NamespaceService(
     public CompletionStage<Void> remove(Caller caller, Namespace namespace) {
         log.access().requireAdmin(caller, new Phrase("namespaces"));
         stateMachine.requireCaughtUp();
+        return log.guard().ready().thenCompose(_ -> removeUnlessProtected(caller, namespace));
+    }
+
+    private CompletionStage<Void> removeUnlessProtected(Caller caller, Namespace namespace) {
         if (log.guard().isProtected(namespace)) {
             return OutcomeStages.refused(
                     new Fault.FailedPrecondition(
