@@ -23,6 +23,9 @@ import dev.pharos.server.service.review.ChangePlanner;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.store.NacosAccounts;
 import dev.pharos.server.storage.CommonAccounts;
+import dev.pharos.server.storage.connection.Connector;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.tables.TableComparison;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.EmbeddedNode;
@@ -34,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -99,6 +103,34 @@ final class PostgresqlTablesTest {
     @BeforeEach
     void createDatabase() {
         server.recreate("nacos");
+    }
+
+    @Test
+    void seesNoExternalChangeFromAnotherTimeZone() throws Exception {
+        sql(Files.readString(SCHEMA));
+        var connector =
+                new Connector(StorageNode.settings(server, DatabaseServer.USER).databases());
+        try (StorageNode node = node();
+                Session session = connector.open()) {
+            node.publish("a", "1");
+            for (String zone : List.of("Asia/Kathmandu", "America/New_York")) {
+                session.update("SET LOCAL TIME ZONE '" + zone + "'");
+                assertThat(hasChanges(session, node)).as(zone).isFalse();
+            }
+            for (String edit :
+                    List.of("gmt_modified = gmt_modified + INTERVAL '1' SECOND", "c_use = 'new'")) {
+                session.update("UPDATE config_info SET " + edit);
+                assertThat(hasChanges(session, node)).as(edit).isTrue();
+            }
+        }
+    }
+
+    private static boolean hasChanges(Session session, StorageNode node) throws Exception {
+        var state = node.configs().snapshot().toCompletableFuture().join();
+        var differences =
+                new TableComparison(session, TableComparison.Depth.MD5).with(state, Set.of());
+        session.rollback();
+        return differences.hasChanges();
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +32,9 @@ import java.util.function.BinaryOperator;
  */
 public final class TableComparison {
 
+    /** The offsets of all time zones are multiples of this time. */
+    private static final long ZONE_STEP_MILLIS = Duration.ofMinutes(15).toMillis();
+
     /** How thoroughly contents are compared. */
     public enum Depth {
         /** Compares only the md5 column. */
@@ -44,17 +48,33 @@ public final class TableComparison {
         CONTENT
     }
 
-    /** The fields of a configuration that are compared in addition to its content. */
+    /**
+     * The fields of a configuration that are compared in addition to its content.
+     *
+     * @param millisInZoneStep the part of the modification time that is the same in all time zones.
+     *     The column stores no zone, and the node that wrote the row may have another zone.
+     */
     private record Attributes(
-            long id, long modifiedMillis, String type, String app, String desc, Set<String> tags) {
+            long id,
+            long millisInZoneStep,
+            String type,
+            String app,
+            String desc,
+            String use,
+            String effect,
+            String schema,
+            Set<String> tags) {
         static Attributes of(Configuration config) {
             ConfigMetadata metadata = config.metadata();
             return new Attributes(
                     config.id(),
-                    config.modified().atMillis(),
+                    config.modified().atMillis() % ZONE_STEP_MILLIS,
                     config.content().type(),
                     metadata.app().orElse(""),
                     metadata.desc().orElse(""),
+                    metadata.use().orElse(""),
+                    metadata.effect().orElse(""),
+                    metadata.schema().orElse(""),
                     Set.copyOf(metadata.tags().orElse(List.of())));
         }
     }
