@@ -4,6 +4,8 @@ import static dev.pharos.testkit.database.StorageNode.publication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.storage.StorageSettings;
 import java.nio.file.Path;
@@ -13,11 +15,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -94,6 +98,45 @@ final class SlowWriteTest {
                 .filter(one -> !one.isEmpty())
                 .forEach(refusals::add);
         return refusals;
+    }
+
+    /** A trigger makes the database need more than five seconds for all rows together. */
+    @Test
+    @Tag("all")
+    void publishesTheLargestChangeRequestWithoutAnOutage() throws Exception {
+        String trigger = "CREATE TRIGGER slow BEFORE INSERT ON config_info FOR EACH ROW ";
+        server.run(
+                "nacos",
+                kind == DatabaseKind.POSTGRESQL
+                        ? "CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS"
+                                + " 'BEGIN IF NEW.id % 10 = 0 THEN PERFORM pg_sleep(0.01); END"
+                                + " IF; RETURN NEW; END';"
+                                + trigger
+                                + "EXECUTE FUNCTION slow()"
+                        : trigger + "SET @slept = IF(NEW.data_id LIKE '%0', SLEEP(0.01), 0)");
+        List<ConfigCommand.Step> steps = new ArrayList<>();
+        for (int i = 0; i < 5_000; i++) {
+            steps.add(publication("c" + i, "x"));
+        }
+        try (StorageNode node =
+                StorageNode.start(StorageNode.settings(server, DatabaseServer.USER))) {
+            node.awaitWritable();
+            var published = node.submit(new ConfigCommand.ChangeSet(new TreeMap<>(), steps, 1, 1));
+            var next = refusal(node, "c0", "later");
+            await().until(
+                            () -> {
+                                assertThat(node.log().refusal()).isEmpty();
+                                return next.isDone();
+                            });
+            assertThat(published.join()).isInstanceOf(ConfigOutcome.Done.class);
+            assertThat(next.join()).isEmpty();
+            assertThat(
+                            server.rows(
+                                    "nacos",
+                                    "SELECT DISTINCT c.id FROM config_info c JOIN"
+                                            + " pharos_change l ON l.config_id = c.id"))
+                    .hasSize(5_000);
+        }
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.spi.log.WaitRule;
+import dev.pharos.server.storage.connection.Session;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Tracks whether the database accepts writes, and the reason if it does not. The response times
  * leave out the pauses of this node. Thread-safe.
  */
-final class DatabaseStatus {
+final class DatabaseStatus implements Session.Progress {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
     /**
@@ -113,13 +114,19 @@ final class DatabaseStatus {
         asks();
     }
 
-    /** Records that a query was sent, or that a part of an answer has arrived. */
+    /** Records that a wait for the database begins. */
     synchronized void asks() {
         sends(Duration.ZERO);
     }
 
-    /** Records that a statement is being sent, whose transfer may take the given time. */
-    synchronized void sends(Duration transfer) {
+    @Override
+    public synchronized void answered() {
+        slowAnswers = silence();
+        askedNanos = OptionalLong.empty();
+    }
+
+    @Override
+    public synchronized void sends(Duration transfer) {
         slowAnswers = silence();
         askedNanos = OptionalLong.of(runtime.awakeNanos() + transfer.toNanos());
     }

@@ -273,7 +273,7 @@ final class DatabaseWorker {
             long pausedBefore = pausedNanos();
             hasWritten = false;
             status.asks();
-            try (Session session = connector.open(status::asks)) {
+            try (Session session = connector.open(status)) {
                 open(session);
                 reasons.clear();
                 failures = 0;

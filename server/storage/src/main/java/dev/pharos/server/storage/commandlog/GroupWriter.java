@@ -34,9 +34,6 @@ import java.util.function.Function;
 final class GroupWriter {
     private static final int ATTEMPTS_MAX = 5;
 
-    /** A content goes to its table, to the history and to the change log. */
-    private static final int COPIES = 3;
-
     private static final Fault CONNECTION_LOST =
             new Fault.Unavailable(
                     new Phrase("the connection to the database broke twice before the commit"),
@@ -250,8 +247,7 @@ final class GroupWriter {
         if (!keys.isEmpty() && transaction.rows().isEmpty()) {
             requireFilled(session);
         }
-        // Stop the timer that detects a slow database. The next steps mostly run on this node, not
-        // in the database.
+        // This node has the lock now.
         status.rests();
         long revision = head.revision();
         List<Result> results = new ArrayList<>();
@@ -260,8 +256,6 @@ final class GroupWriter {
             revision += result.rows().size();
             results.add(result);
         }
-        long bytes = group.stream().mapToLong(one -> one.command().bytes()).sum();
-        status.sends(Session.transferTime(COPIES * bytes));
         if (!mayBeSent(group)) {
             session.rollback();
             writeAll(session, group.stream().filter(one -> !one.reply().isDone()).toList());

@@ -37,14 +37,14 @@ public final class Connector {
     }
 
     public Session open() throws SQLException {
-        return open(() -> {});
+        return open(Session.Progress.NONE);
     }
 
     /**
-     * Opens a connection with auto-commit turned off. The session calls {@code progress} after each
-     * answer of the database.
+     * Opens a connection with auto-commit turned off. The session reports its waits to {@code
+     * progress}.
      */
-    public Session open(Runnable progress) throws SQLException {
+    public Session open(Session.Progress progress) throws SQLException {
         Optional<Fault.Unavailable> refusal = cluster.refusal();
         if (refusal.isPresent()) {
             throw new ReloadRefusedException(refusal.get().phrase(), refusal.get().remedy());

@@ -49,7 +49,7 @@ public final class Session implements AutoCloseable {
     private final Connection connection;
     private final DatabaseAddress address;
     private final Dialect dialect;
-    private final Runnable progress;
+    private final Progress progress;
 
     /** The statements with which every transaction begins. */
     private final List<String> preamble;
@@ -61,6 +61,17 @@ public final class Session implements AutoCloseable {
     private final List<String> pending;
 
     private long packetMax;
+
+    /** Learns when the session waits for the database. All other time is spent on this node. */
+    public interface Progress {
+        Progress NONE = new Progress() {};
+
+        /** Reports that a wait begins. Sending the request may take the time {@code transfer}. */
+        default void sends(Duration transfer) {}
+
+        /** Reports that the wait has ended with a result. */
+        default void answered() {}
+    }
 
     /** Runs some statements. */
     public interface Work {
@@ -85,12 +96,7 @@ public final class Session implements AutoCloseable {
     /** A query with its parameters and the consumer of its rows. */
     public record Query(String sql, List<Object> values, RowConsumer consumer) {}
 
-    /**
-     * Creates a session.
-     *
-     * @param progress a callback that runs after each answer of the database
-     */
-    public Session(Connection connection, DatabaseAddress address, Runnable progress) {
+    public Session(Connection connection, DatabaseAddress address, Progress progress) {
         this.address = address;
         this.dialect = address.dialect();
         this.preamble = new ArrayList<>(address.selectSchema());
@@ -138,6 +144,12 @@ public final class Session implements AutoCloseable {
     private PreparedStatement execute(
             String sql, List<? extends @Nullable Object> values, int fetchRows)
             throws SQLException {
+        return execute(sql, values, fetchRows, Duration.ZERO);
+    }
+
+    private PreparedStatement execute(
+            String sql, List<? extends @Nullable Object> values, int fetchRows, Duration transfer)
+            throws SQLException {
         int skipped = pending.size();
         PreparedStatement statement =
                 connection.prepareStatement(
@@ -146,6 +158,7 @@ public final class Session implements AutoCloseable {
             statement.setFetchSize(fetchRows);
             bind(statement, values);
             pending.clear();
+            progress.sends(transfer);
             statement.execute();
             for (int i = 0; i < skipped; i++) {
                 statement.getMoreResults();
@@ -155,7 +168,7 @@ public final class Session implements AutoCloseable {
                 throw e;
             }
         }
-        progress.run();
+        progress.answered();
         return statement;
     }
 
@@ -165,7 +178,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** Returns the longest time that a healthy network needs for this many bytes. */
-    public static Duration transferTime(long bytes) {
+    private static Duration transferTime(long bytes) {
         return Duration.ofMillis(bytes / BYTES_PER_MILLI);
     }
 
@@ -205,12 +218,18 @@ public final class Session implements AutoCloseable {
                         execute(sql, Arrays.asList(values), Math.min(FIRST_ROWS, rowsMax));
                 ResultSet found = statement.getResultSet()) {
             ResultRow row = new ResultRow(found);
-            while (found.next()) {
+            while (next(found)) {
                 consumer.accept(row);
-                progress.run();
                 found.setFetchSize(Math.clamp(FETCH_BYTES / (row.longest() + 1), 1, rowsMax));
             }
         }
+    }
+
+    private boolean next(ResultSet rows) throws SQLException {
+        progress.sends(Duration.ZERO);
+        boolean hasRow = rows.next();
+        progress.answered();
+        return hasRow;
     }
 
     /**
@@ -235,7 +254,6 @@ public final class Session implements AutoCloseable {
                 statement.getMoreResults();
             }
         }
-        progress.run();
     }
 
     /**
@@ -250,9 +268,9 @@ public final class Session implements AutoCloseable {
         List<String> selected = List.of();
         // The driver starts the timeout while the statement is still being transferred.
         int usual = connection.getNetworkTimeout();
-        long extra = usual == 0 ? 0 : transferTime(WriteBatch.bytes(values)).toMillis();
-        waitAtMost(Duration.ofMillis(usual + extra));
-        try (PreparedStatement statement = execute(together, values, 0)) {
+        Duration transfer = transferTime(WriteBatch.bytes(values));
+        waitAtMost(usual == 0 ? Duration.ZERO : transfer.plusMillis(usual));
+        try (PreparedStatement statement = execute(together, values, 0, transfer)) {
             do {
                 if (statement.getUpdateCount() == -1) {
                     selected = firstRow(statement);
@@ -286,11 +304,13 @@ public final class Session implements AutoCloseable {
     }
 
     public void commit() throws SQLException {
+        progress.sends(Duration.ZERO);
         connection.commit();
         transactionEnded();
     }
 
     public void rollback() throws SQLException {
+        progress.sends(Duration.ZERO);
         connection.rollback();
         transactionEnded();
     }
@@ -299,7 +319,7 @@ public final class Session implements AutoCloseable {
     void transactionEnded() {
         pending.clear();
         pending.addAll(preamble);
-        progress.run();
+        progress.answered();
     }
 
     /**
@@ -326,7 +346,7 @@ public final class Session implements AutoCloseable {
     @Override
     public void close() {
         try {
-            connection.rollback();
+            rollback();
             connection.close();
         } catch (SQLException _) {
             abort();

@@ -31,8 +31,14 @@ public final class WriteBatch {
      */
     private static final int PACKET_PART = 4;
 
-    /** The maximum number of parameters in one packet. The PostgreSQL driver allows 65,535. */
-    static final int VALUES_MAX = 30_000;
+    /**
+     * The maximum number of parameters in one packet, which is enough for about 300 rows. The
+     * database answers only after a whole packet, so a larger packet could look like an outage.
+     */
+    static final int VALUES_MAX = 5_000;
+
+    /** The maximum number of statements in one packet, for the same reason. */
+    private static final int STATEMENTS_MAX = 500;
 
     private static final int SENT_AT_ONCE = 100;
 
@@ -219,6 +225,7 @@ public final class WriteBatch {
             }
             if (!packet.isEmpty()
                     && (bytes + its > session.packetMax() / PACKET_PART
+                            || packet.size() == STATEMENTS_MAX
                             || values + statement.values().size() > VALUES_MAX)) {
                 session.send(packet);
                 packet.clear();

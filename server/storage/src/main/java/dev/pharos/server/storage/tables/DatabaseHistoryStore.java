@@ -75,7 +75,8 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
     private <T> T read(Session.Task<T> query) {
         try (Connection connection = connect()) {
             // Do not close this Session, because that would abort the pooled connection.
-            Session session = new Session(connection, addresses.get(current), () -> {});
+            Session session =
+                    new Session(connection, addresses.get(current), Session.Progress.NONE);
             // PostgreSQL needs a transaction to select the schema and to stream a result.
             // The pool rolls that transaction back.
             connection.setAutoCommit(session.dialect().keepsSettings());

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 
 /**
  * Reads and writes the main versions of configurations in the tables {@code config_info} and {@code
@@ -34,6 +36,10 @@ public final class FormalTable {
     public static final String NAME = "config_info";
     private static final String LABELS = "config_tags_relation";
     private static final String SELECT_LABELS = "SELECT id, tag_name FROM ";
+
+    /** Limits the configurations in one query, so that the database answers it quickly. */
+    private static final int LOCKED_AT_ONCE = 500;
+
     private static final String SERVED =
             " WHERE group_id <> '' AND NOT " + PublicTenant.MIRROR_OF_PUBLIC;
 
@@ -157,6 +163,13 @@ public final class FormalTable {
      *     comes first.
      */
     List<Session.Query> lock(Set<ConfigKey> keys, Map<ConfigKey, List<Stored>> found) {
+        return keys.stream()
+                .gather(Gatherers.windowFixed(LOCKED_AT_ONCE))
+                .flatMap(part -> lockPart(new HashSet<>(part), found).stream())
+                .toList();
+    }
+
+    private List<Session.Query> lockPart(Set<ConfigKey> keys, Map<ConfigKey, List<Stored>> found) {
         // Builds one SQL condition for all data IDs with the same namespace and group. The database
         // evaluates that faster than one condition for each configuration.
         Map<List<Object>, List<ConfigKey>> groups = new HashMap<>();

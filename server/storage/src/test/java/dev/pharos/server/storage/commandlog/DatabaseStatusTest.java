@@ -41,6 +41,19 @@ final class DatabaseStatusTest {
     }
 
     @Test
+    void doesNotBlameTheDatabaseForWorkBetweenTwoStatements() {
+        status.begins();
+        status.answered();
+        runtime.pass(SLOW);
+        assertThat(status.finding()).isEmpty();
+
+        status.sends(Duration.ZERO);
+        runtime.pass(SLOW);
+        status.answered();
+        assertThat(status.finding()).isPresent();
+    }
+
+    @Test
     void holdsWritesUntilTheirDeadlineUnlessTheOutageLasts() {
         failWith(new SQLException("Connection refused", "08000", -1));
         var wait = rule.begin(Deadline.CLIENT);
