@@ -16,10 +16,19 @@ export interface Key {
 export type ServerForm = Form<'POST', typeof MCP>;
 export type AgentForm = Form<'POST', typeof A2A>;
 
-const exactData = async (response: Response) => members(members(parseExact(await response.text()))['data']);
+/** A stored version. Nodes of Pharos 0.5.0 send no digest. */
+export interface Stored {
+  document: Members;
+  digest: string | undefined;
+}
+
+const exactData = async (response: Response): Promise<Stored> => ({
+  document: members(members(parseExact(await response.text()))['data']),
+  digest: response.headers.get('Pharos-Digest') ?? undefined,
+});
 
 /** Reads all fields of a version. */
-export function readVersion({ kind, namespaceId, id }: Key, version: string): Promise<Members> {
+export function readVersion({ kind, namespaceId, id }: Key, version: string): Promise<Stored> {
   if (kind === 'mcp') {
     return send('GET', MCP, { query: { namespaceId, mcpId: id, version } }, exactData);
   }
@@ -40,10 +49,15 @@ export const createEntry = (form: ServerForm | AgentForm): Promise<unknown> =>
   'agentCard' in form ? call('POST', A2A, { form }) : call('POST', MCP, { form });
 
 /** Adds or replaces a version. If `makeLatest` is false, the latest version stays the same. */
-export const putVersion = ({ id }: Key, form: ServerForm | AgentForm, makeLatest: boolean): Promise<unknown> =>
+export const putVersion = (
+  { id }: Key,
+  form: ServerForm | AgentForm,
+  makeLatest: boolean,
+  expectedDigest: string | undefined,
+): Promise<unknown> =>
   'agentCard' in form
-    ? call('PUT', A2A, { form: { ...form, setAsLatest: makeLatest } })
-    : call('PUT', MCP, { form: { ...form, mcpId: id, latest: makeLatest } });
+    ? call('PUT', A2A, { form: { ...form, setAsLatest: makeLatest, expectedDigest } })
+    : call('PUT', MCP, { form: { ...form, mcpId: id, latest: makeLatest, expectedDigest } });
 
 /** Deletes one version, or all versions if `version` is absent. */
 export const deleteVersions = ({ kind, namespaceId, id }: Key, version?: string): Promise<unknown> =>

@@ -31,7 +31,7 @@ export function VersionActions({ kind, entry, version }: Props) {
   const newestOther = entry.versions.findLast((one) => one !== version);
   const edit = (isCopy: boolean) =>
     readVersion(key, version).then(
-      (document) => setBase({ key, document, isCopy }),
+      (stored) => setBase({ key, ...stored, isCopy }),
       (error: unknown) => void message.error(explain(error, t)),
     );
   const deleteOne = (successor: string) =>

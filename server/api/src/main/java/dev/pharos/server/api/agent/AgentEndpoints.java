@@ -9,6 +9,7 @@ import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.endpoint.VersionDigests;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
@@ -71,7 +72,7 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
                         .async(Responses.okAfter(this::create)),
                 put(USER, "Adds or changes a version of an agent")
                         .at(PATHS)
-                        .takes(NAMESPACE, CARD, REGISTRATION, LATEST)
+                        .takes(NAMESPACE, CARD, REGISTRATION, LATEST, VersionDigests.EXPECTED)
                         .async(Responses.okAfter(this::update)),
                 delete(USER, "Removes one version of an agent, or all of its versions")
                         .at(PATHS)
@@ -105,7 +106,8 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
                         request.get(VERSION),
                         request.get(REGISTRATION));
         JsonObject card = AgentJson.detail(found, request.caller().ip());
-        return Results.object(json -> json.members(card));
+        return Results.object(json -> json.members(card))
+                .withHeader(VersionDigests.HEADER, agents.digest(found.card()));
     }
 
     private CompletionStage<?> create(Request request) {
@@ -122,7 +124,8 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
                 request.get(NAMESPACE),
                 card(request),
                 request.get(LATEST),
-                request.get(REGISTRATION).isEmpty());
+                request.get(REGISTRATION).isEmpty(),
+                request.get(VersionDigests.EXPECTED));
     }
 
     private static AgentCard card(Request request) {

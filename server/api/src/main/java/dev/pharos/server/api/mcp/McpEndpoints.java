@@ -12,6 +12,7 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.endpoint.VersionDigests;
 import dev.pharos.server.api.http.ErrorRule;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.Json;
@@ -72,7 +73,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                 post(USER, "Creates an MCP server").at(PATHS).takes(SENT).async(this::create),
                 put(USER, "Adds or changes a version of an MCP server")
                         .at(PATHS)
-                        .takes(SENT, ID, LATEST)
+                        .takes(SENT, ID, LATEST, VersionDigests.EXPECTED)
                         .async(Responses.okAfter(this::update)),
                 delete(USER, "Removes one version of an MCP server, or all of its versions")
                         .at(PATHS)
@@ -102,11 +103,11 @@ public record McpEndpoints(McpService servers) implements Endpoints {
     }
 
     private HttpResponse detail(Request request) {
-        JsonObject found =
-                McpJson.detail(
-                        servers.detail(
-                                request.caller(), request.get(SERVER), request.get(VERSION)));
-        return Results.object(json -> json.members(found));
+        McpService.Detail found =
+                servers.detail(request.caller(), request.get(SERVER), request.get(VERSION));
+        JsonObject version = McpJson.detail(found);
+        return Results.object(json -> json.members(version))
+                .withHeader(VersionDigests.HEADER, servers.digest(found));
     }
 
     private CompletionStage<?> update(Request request) {
@@ -115,7 +116,12 @@ public record McpEndpoints(McpService servers) implements Endpoints {
         var updated =
                 new McpService.Reference(
                         request.get(NAMESPACE), id, Optional.of(sent.specification().name()));
-        return servers.update(request.caller(), updated, sent, request.get(LATEST));
+        return servers.update(
+                request.caller(),
+                updated,
+                sent,
+                request.get(LATEST),
+                request.get(VersionDigests.EXPECTED));
     }
 
     private static McpService.Reference reference(

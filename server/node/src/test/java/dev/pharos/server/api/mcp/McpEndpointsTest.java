@@ -13,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -30,7 +31,9 @@ final class McpEndpointsTest {
     McpEndpointsTest() throws Exception {
         node =
                 new RunningNode(
-                        Settings.standard().with(SettingKeys.AUTH_ADMIN, false),
+                        Settings.standard()
+                                .with(SettingKeys.AUTH_ADMIN, false)
+                                .with(SettingKeys.AUTH_CONSOLE, false),
                         InMemoryStorage.components());
     }
 
@@ -52,6 +55,50 @@ final class McpEndpointsTest {
                 .contains("\"toolsDescriptionRef\":\"" + id + "-1.0-mcp-tools.json\"");
         assertThat(node.read("mcp-tools", id + "-1.0-mcp-tools.json"))
                 .isEqualTo(json(TOOLS.formatted("forecast")));
+    }
+
+    @Test
+    void savesOnlyOneOfSeveralEditsOfTheSameState() throws Exception {
+        String server = server("stdio", "1");
+        created(node.answer("POST", API, server + tools("first")));
+        savesOneEdit("/v3/console/ai/mcp", "?mcpName=weather", text -> server + tools(text));
+    }
+
+    @Test
+    void savesOnlyOneOfSeveralEditsOfAnAgent() throws Exception {
+        String api = "/v3/console/ai/a2a";
+        UnaryOperator<String> card =
+                text ->
+                        parameter(
+                                "agentCard",
+                                "{'name':'a','version':'1','url':'http://card',"
+                                        + "'preferredTransport':'JSONRPC',"
+                                        + "'protocolVersion':'0.3.0','description':'"
+                                        + text
+                                        + "'}");
+        created(node.answer("POST", api, card.apply("first")));
+        savesOneEdit(api, "?agentName=a", card);
+    }
+
+    private void savesOneEdit(String api, String query, UnaryOperator<String> form)
+            throws Exception {
+        String digest =
+                node.ask("GET", api + query, "").headers().firstValue("Pharos-Digest").orElse("");
+        var edits =
+                Stream.of("edit0", "edit1", "edit2", "edit3")
+                        .map(
+                                text ->
+                                        node.askAsync(
+                                                "PUT",
+                                                api,
+                                                form.apply(text) + "&expectedDigest=" + digest))
+                        .toList();
+        var statuses = edits.stream().map(edit -> edit.join().statusCode()).toList();
+        assertThat(statuses).containsOnlyOnce(200);
+        String asNew = form.apply("new") + "&expectedDigest=none";
+        assertThat(node.answer("PUT", api, asNew)).contains("somebody else");
+        assertThat(node.answer("GET", api + query, "")).contains("edit" + statuses.indexOf(200));
+        assertThat(node.answer("PUT", api, asNew.replace("%221%22", "%222%22"))).startsWith("200 ");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.agent.AgentCard.Registration;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.layout.InternalConfig;
+import dev.pharos.server.service.versioned.ExpectedVersion;
 import dev.pharos.server.service.versioned.VersionEndpoints;
 import dev.pharos.server.service.versioned.VersionEndpoints.Connection;
 import dev.pharos.server.service.versioned.VersionStore;
@@ -84,6 +85,11 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
                 offered.stream().map(AgentEndpoint::of).toList());
     }
 
+    /** Returns the digest for an {@link ExpectedVersion}. */
+    public String digest(AgentCard card) {
+        return ExpectedVersion.digestOf(format.text(card));
+    }
+
     /**
      * Creates an agent with its first version. Fails with {@code FailedPrecondition} if the agent
      * already exists.
@@ -130,7 +136,8 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
             Namespace namespace,
             AgentCard card,
             boolean isLatest,
-            boolean keepsRegistration) {
+            boolean keepsRegistration,
+            Optional<ExpectedVersion> expected) {
         AgentName name = new AgentName(namespace, card.name());
         return change(
                 caller,
@@ -141,8 +148,21 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
                             card(caller, name, card.version())
                                     .orElse(known.summary())
                                     .registration();
-                    return publication(
-                            caller, index, keepsRegistration ? card.with(former) : card, isLatest);
+                    List<ConfigEdit> edits =
+                            publication(
+                                    caller,
+                                    index,
+                                    keepsRegistration ? card.with(former) : card,
+                                    isLatest);
+                    // This check comes last, because the edits detect only later changes.
+                    if (expected.isPresent()) {
+                        Optional<AgentCard> stored =
+                                known.versions()
+                                        .find(card.version())
+                                        .flatMap(_ -> card(caller, name, card.version()));
+                        expected.get().require(stored.map(this::digest), Topic.AGENT, name.name());
+                    }
+                    return edits;
                 });
     }
 

@@ -10,6 +10,7 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
 import dev.pharos.server.service.mcp.McpStore.VersionKey;
 import dev.pharos.server.service.mcp.McpVersionWriter.Change;
+import dev.pharos.server.service.versioned.ExpectedVersion;
 import dev.pharos.server.service.versioned.VersionEndpoints;
 import dev.pharos.server.service.versioned.VersionEndpoints.Client;
 import dev.pharos.server.service.versioned.VersionStore;
@@ -108,11 +109,14 @@ public final class McpService {
                 key.namespace(),
                 server,
                 specification,
-                specification.toolsId().flatMap(id -> versions.read(caller, key.tools(id)).text()),
-                specification
-                        .resourcesId()
-                        .flatMap(id -> versions.read(caller, key.resources(id)).text()),
+                store.tools(caller, key, specification),
+                store.resources(caller, key, specification),
                 named -> endpoints.usable(caller, named.service()));
+    }
+
+    /** Returns the digest for an {@link ExpectedVersion}. */
+    public String digest(Detail detail) {
+        return store.digest(detail.specification(), detail.tools(), detail.resources());
     }
 
     /**
@@ -153,7 +157,7 @@ public final class McpService {
                     Topic.MCP_VERSION, released.title(), new Phrase("it exists already"));
         }
         VersionKey key = new VersionKey(namespace, id, released.number());
-        writer.publish(new Change(caller, key, publication, false, true));
+        writer.publish(new Change(caller, key, publication, false, true), Optional.empty());
         return id;
     }
 
@@ -161,12 +165,17 @@ public final class McpService {
      * Changes a version, or adds it if it does not exist.
      *
      * <p>Fails with {@code NotFound} if the server does not exist, and with {@code
-     * FailedPrecondition} if another request is publishing the same version.
+     * FailedPrecondition} if another request is publishing the same version, or if the version is
+     * not as expected.
      */
     public CompletionStage<Void> update(
-            Caller caller, Reference reference, Publication publication, boolean isLatest) {
+            Caller caller,
+            Reference reference,
+            Publication publication,
+            boolean isLatest,
+            Optional<ExpectedVersion> expected) {
         return versions.afterCatchUp(
-                () -> writer.publish(change(caller, reference, publication, isLatest)));
+                () -> writer.publish(change(caller, reference, publication, isLatest), expected));
     }
 
     private Change change(

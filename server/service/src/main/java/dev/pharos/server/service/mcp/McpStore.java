@@ -6,6 +6,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.McpNameTag;
+import dev.pharos.server.service.versioned.ExpectedVersion;
 import dev.pharos.server.service.versioned.VersionStore;
 import dev.pharos.server.service.versioned.VersionStore.Document;
 import dev.pharos.server.spi.Caller;
@@ -76,6 +77,24 @@ record McpStore(VersionStore store, McpFormat format) {
 
     Optional<McpSpecification> specification(Caller caller, VersionKey key) {
         return specification(store.read(caller, key.description()));
+    }
+
+    Optional<String> tools(Caller caller, VersionKey key, McpSpecification version) {
+        return version.toolsId().flatMap(id -> store.read(caller, key.tools(id)).text());
+    }
+
+    Optional<String> resources(Caller caller, VersionKey key, McpSpecification version) {
+        return version.resourcesId().flatMap(id -> store.read(caller, key.resources(id)).text());
+    }
+
+    String digest(McpSpecification version, Optional<String> tools, Optional<String> resources) {
+        return ExpectedVersion.digestOf(
+                format.text("", version), tools.orElse(""), resources.orElse(""));
+    }
+
+    Optional<String> digest(Caller caller, VersionKey key) {
+        return specification(caller, key)
+                .map(one -> digest(one, tools(caller, key, one), resources(caller, key, one)));
     }
 
     Optional<McpSpecification> specification(Document description) {

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.mcp;
 
+import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.ConfigKey;
@@ -12,6 +13,7 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
 import dev.pharos.server.service.mcp.McpStore.VersionKey;
+import dev.pharos.server.service.versioned.ExpectedVersion;
 import dev.pharos.server.service.versioned.VersionEndpoints;
 import dev.pharos.server.service.versioned.VersionStore;
 import dev.pharos.server.service.versioned.VersionStore.Document;
@@ -22,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * Publishes and removes versions of MCP servers.
@@ -29,8 +32,8 @@ import java.util.Optional;
  * <p>A publication writes the description first, then the tools and resources, and finally the
  * entry in the server's list of versions. So readers see a new version only when it is complete. If
  * two requests publish the same version at the same time, the second to write the description is
- * refused. If an update of an existing version fails halfway, the version has the new description
- * and the old tools until the update is retried.
+ * refused. If an unconditional update of an existing version fails halfway, the version has the new
+ * description and the old tools until the update is retried.
  *
  * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and its methods
  * block.
@@ -61,7 +64,7 @@ record McpVersionWriter(
      * Publishes a version. Fails with {@code FailedPrecondition} if another request is publishing
      * the same version.
      */
-    void publish(Change change) {
+    void publish(Change change, Optional<ExpectedVersion> expected) {
         requireWrite(change.caller(), change.key());
         if (change.sent().resources().isPresent()) {
             access.requireWrite(change.caller(), change.key().resources());
@@ -72,6 +75,13 @@ record McpVersionWriter(
         if (change.sent().address().isPresent()) {
             // Checks the endpoints first, so that a refusal changes nothing.
             complete.endpoints().ifPresent(at -> requireEndpoints(change, at.service()));
+        }
+        if (expected.isPresent()) {
+            if (change.isListed()) {
+                replace(change, complete, expected.get());
+                return;
+            }
+            expected.get().require(Optional.empty(), Topic.MCP_SERVER, complete.name());
         }
         if (!change.isListed() && before.config().filter(this::isRecent).isPresent()) {
             throw busy(change);
@@ -93,6 +103,33 @@ record McpVersionWriter(
             }
             throw e;
         }
+    }
+
+    /**
+     * Replaces a version that has the expected state. Its documents are written together, because
+     * an edit of the tools may leave the description unchanged.
+     */
+    private void replace(Change change, McpSpecification complete, ExpectedVersion expected) {
+        versions.change(change.caller(), () -> replacement(change, complete, expected));
+        String text = store.format().text(change.key().id(), complete);
+        finish(change, complete, ConfigContent.of(text, "", "").md5());
+    }
+
+    private List<ConfigEdit> replacement(
+            Change change, McpSpecification complete, ExpectedVersion expected) {
+        Caller caller = change.caller();
+        VersionKey key = change.key();
+        List<ConfigEdit> edits = new ArrayList<>();
+        edits.add(store.putDescription(versions.read(caller, key.description()), key, complete));
+        BiConsumer<ConfigKey, String> put =
+                (part, text) ->
+                        edits.add(
+                                store.putPart(versions.read(caller, part), complete.name(), text));
+        change.sent().tools().ifPresent(text -> put.accept(key.tools(), text));
+        change.sent().resources().ifPresent(text -> put.accept(key.resources(), text));
+        // This check comes last, because the edits detect only changes after their own reads.
+        expected.require(store.digest(caller, key), Topic.MCP_SERVER, complete.name());
+        return edits;
     }
 
     private void requireEndpoints(Change change, ServiceName service) {
@@ -143,6 +180,11 @@ record McpVersionWriter(
         change.sent()
                 .resources()
                 .ifPresent(text -> putPart(change, change.key().resources(), text, md5));
+        finish(change, complete, md5);
+    }
+
+    /** Writes the endpoint, and the entry in the server's list of versions. */
+    private void finish(Change change, McpSpecification complete, String md5) {
         if (complete.endpoints().isPresent() && change.sent().address().isPresent()) {
             ServiceName service = complete.endpoints().get().service();
             endpoints.replace(change.caller(), service, change.sent().address().get());
