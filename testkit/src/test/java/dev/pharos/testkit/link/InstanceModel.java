@@ -1,13 +1,11 @@
 package dev.pharos.testkit.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.link.Visitor.Shown;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,7 +24,6 @@ final class InstanceModel implements AutoCloseable {
 
     private static final String ORIGIN = "sourceClusterId";
     private static final String NOTE = "note";
-    private static final Duration TWO_POLLS = Duration.ofSeconds(6);
 
     private final Move move;
     private final List<Address> addresses = new ArrayList<>();
@@ -234,7 +231,6 @@ final class InstanceModel implements AutoCloseable {
                 .ifPresent(
                         address -> {
                             move.calm();
-                            awaitPollIfOffline(address);
                             before.run();
                             List<Object> values =
                                     edit(
@@ -248,17 +244,6 @@ final class InstanceModel implements AutoCloseable {
                             address.edited.add(home(address));
                             move.calm();
                         });
-    }
-
-    /**
-     * Gives the link time to read an offline copy on the other side, which is not pushed. The link
-     * undoes an edit that comes before its first read of a copy.
-     */
-    private void awaitPollIfOffline(Address address) {
-        if (home(address).equals(move.here)
-                && shown(move.there, address).stream().noneMatch(Shown::enabled)) {
-            await().pollDelay(TWO_POLLS).until(() -> true);
-        }
     }
 
     /** Changes the metadata of a copy. The link must undo the edit, and say so. */
@@ -515,7 +500,7 @@ final class InstanceModel implements AutoCloseable {
     /** Returns what a copy and its original have in common. */
     private static List<Object> unmarked(Shown shown) {
         Map<String, String> metadata = new TreeMap<>(shown.metadata());
-        metadata.keySet().removeAll(Set.of(ORIGIN, "pharos.link"));
+        metadata.keySet().removeAll(Set.of(ORIGIN, "pharos.link", "pharos.link.values"));
         return List.of(shown.weight(), shown.enabled(), metadata);
     }
 

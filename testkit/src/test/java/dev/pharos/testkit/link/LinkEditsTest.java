@@ -2,6 +2,7 @@ package dev.pharos.testkit.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pharos.server.api.json.JsonWriter;
 import java.nio.charset.StandardCharsets;
@@ -198,17 +199,73 @@ final class LinkEditsTest {
                     .allMatch(one -> one.enabled() && one.weight() == 1);
             own.here.instance("PATCH", "orders", 82, "enabled", "true");
             own.here.awaitStatus("old: in sync");
+        }
+    }
 
-            own.here.register("billing", 83);
-            own.there.awaitPorts("billing", "83 from pharos");
+    @Test
+    void aStartingLinkKeepsTheEditsOfOldCopiesButNotOfEarlierInstances(@TempDir Path folder)
+            throws Exception {
+        assumeTrue(LinkedPair.isOtherPharos(), "the persistent instances would stay on the server");
+        try (LinkedPair own = new LinkedPair(folder)) {
+            own.here.register("billing", 83, "", "ephemeral", "false");
+            own.here.register("billing", 84, "", "ephemeral", "false");
+            own.link();
+            own.there.awaitPorts("billing", "83 from pharos", "84 from pharos");
             own.line.cut();
             own.there.instance("PUT", "billing", 83, "enabled", "false");
+            own.there.instance("PUT", "billing", 84, "enabled", "false");
+            own.there.instance("PUT", "billing", 84, "enabled", "true", "weight", "7");
+            own.there.deregister("billing", 84);
+            own.here.register("leaves", 81);
+            own.here.instance("PATCH", "leaves", 81, "weight", "5");
+            own.there.register("comes", 81);
+            own.there.instance("PATCH", "comes", 81, "enabled", "false");
+            own.there.deregister("comes", 81);
+
             own.restartHere();
-            own.here.register("billing", 83);
+            own.here.awaitStatus("unreachable");
+            own.there.register("leaves", 81);
+            own.here.register("comes", 81);
             own.line.repair();
-            own.here.awaitStatus(
-                    "clients of the other side do not call it", "billing 127.0.0.1:83");
+
+            await().untilAsserted(
+                            () -> {
+                                assertThat(own.here.instances("leaves"))
+                                        .map(Site.Listed::weight)
+                                        .containsExactly(1.0);
+                                assertThat(own.there.instances("comes"))
+                                        .map(Site.Listed::enabled)
+                                        .containsExactly(true);
+                            });
+            assertThat(own.there.instances("billing"))
+                    .map(one -> one.weight() + " " + one.enabled())
+                    .containsExactly("1.0 false", "7.0 true");
         }
+    }
+
+    /** A node that is cut off registers the copy as it was before the partition. */
+    @Test
+    void anOutdatedCopyOnTheOtherSideDoesNotChangeTheOriginal() {
+        assumeTrue(LinkedPair.isOtherPharos(), "Nacos 2 lists the copies of both nodes");
+        pair.here.register("cut-off", 81, "first");
+        awaitOnBothSides("cut-off", 1, true, "first");
+        Map<String, String> outdated = pair.there.listed("cut-off").getFirst().textMap("metadata");
+        pair.here.instance("PATCH", "cut-off", 81, "weight", "2");
+        awaitOnBothSides("cut-off", 2, true, "first");
+        // The link has read the new weight when it copies an instance that was registered later.
+        pair.there.register("cut-off", 82);
+        pair.here.awaitPorts("cut-off", "81", "82 from old");
+        pair.there.deregister("cut-off", 82);
+
+        pair.there.instance(
+                "POST",
+                "cut-off",
+                81,
+                "metadata",
+                JsonWriter.string(json -> outdated.forEach(json::text)));
+
+        pair.here.awaitStatus("cut-off 127.0.0.1:81");
+        awaitOnBothSides("cut-off", 2, true, "first");
     }
 
     @Test

@@ -144,8 +144,7 @@ final class Move implements AutoCloseable {
             pair.restartThere();
         }
         instances.registerAgain(side);
-        // A starting link cannot tell a new copy from an old copy, so it may keep an earlier edit.
-        if (writesSingly || side.equals(here)) {
+        if (writesSingly) {
             calm();
         }
     }

@@ -15,6 +15,10 @@ import java.util.TreeMap;
 public record CopyMark(String link, String origin) {
     public static final String ORIGIN_KEY = "sourceClusterId";
     public static final String LINK_KEY = "pharos.link";
+
+    /** Holds the weight and the enabled state that a link has given a copy on the other side. */
+    public static final String VALUES_KEY = "pharos.link.values";
+
     private static final String NACOS_SYNC_KEY = "sync.instance.tag";
 
     /** Returns whether a link or nacos-sync has made this instance. */
@@ -40,6 +44,7 @@ public record CopyMark(String link, String origin) {
         Map<String, String> metadata = new TreeMap<>(original.metadata());
         metadata.put(ORIGIN_KEY, origin);
         metadata.put(LINK_KEY, link);
+        metadata.remove(VALUES_KEY);
         return original.withMetadata(metadata);
     }
 

@@ -78,6 +78,9 @@ public record InstanceOverride(
         if (!metadata.isEmpty()) {
             NavigableMap<String, String> merged = new TreeMap<>(registered.metadata());
             merged.putAll(CopyMark.withoutLinkMark(metadata));
+            if (!merged.containsKey(CopyMark.LINK_KEY)) {
+                merged.remove(CopyMark.VALUES_KEY);
+            }
             changed = changed.withMetadata(merged);
         }
         return changed;

@@ -16,6 +16,7 @@ import dev.pharos.server.service.link.side.Pace;
 import dev.pharos.server.service.link.side.RefusedException;
 import dev.pharos.server.service.link.side.StoredAccounts;
 import dev.pharos.server.service.link.side.StoredService;
+import dev.pharos.server.service.link.side.WrittenValues;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
 import java.io.IOException;
@@ -325,7 +326,10 @@ final class RemoteServer implements OtherSide {
         http.change(
                 service,
                 instance,
-                Optional.of(product.hasOverrides() ? Map.of() : instance.metadata()));
+                Optional.of(
+                        product.hasOverrides()
+                                ? WrittenValues.entryOf(instance)
+                                : instance.metadata()));
     }
 
     @Override

@@ -93,13 +93,13 @@ final class LinkRunner {
     private int failedPolls;
     private Set<Namespace> undefined = Set.of();
 
-    LinkRunner(ThisSide here, Link link, BooleanSupplier leads) {
+    LinkRunner(ThisSide here, Link link, BooleanSupplier leads, BooleanSupplier hasRival) {
         this.here = here;
         this.runtime = here.runtime();
 
         this.link = link;
         this.leads = leads;
-        this.instances = new InstanceSync(here, this::link, leads);
+        this.instances = new InstanceSync(here, this::link, leads, hasRival);
         this.configs = new ConfigSync(here, instances::namespacesWithCopies);
     }
 

@@ -53,6 +53,9 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     private static final long ADOPTION_MILLIS = 3_000;
     private static final int LASTING_CHECKS = 3;
 
+    /** How long after the return of a node the link may still read that node's outdated copies. */
+    private static final long RIVAL_MILLIS = 60_000;
+
     private final ThisSide here;
     private final ClusterView view;
     private final Findings findings;
@@ -63,6 +66,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     private long leaderlessTicks;
     private long followingSinceMillis;
     private volatile boolean leads;
+    private volatile long rivalUntilMillis = Long.MIN_VALUE;
 
     public LinkRunners(ThisSide here, ClusterView view, Findings findings) {
         this.here = here;
@@ -137,6 +141,9 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
         }
         ClusterView.Cluster cluster = view.now();
         leads = cluster.isLeading();
+        if (cluster.nodes().stream().anyMatch(node -> node.liveness() != PeerLiveness.UP)) {
+            rivalUntilMillis = here.runtime().steadyMillis() + RIVAL_MILLIS;
+        }
         leaderlessTicks = leads || cluster.leader().isPresent() ? 0 : leaderlessTicks + ticks;
         if (leads || cluster.leader().isEmpty()) {
             followingSinceMillis = here.runtime().steadyMillis();
@@ -180,7 +187,12 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     }
 
     private void run(Link link) {
-        LinkRunner runner = new LinkRunner(here, link, () -> leads);
+        LinkRunner runner =
+                new LinkRunner(
+                        here,
+                        link,
+                        () -> leads,
+                        () -> here.runtime().steadyMillis() < rivalUntilMillis);
         runners.put(link.name(), runner);
         runner.start();
     }
@@ -203,17 +215,14 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
 
     /**
      * Tells the former leader that this leader has written all copies. If that fails, the next step
-     * tries again.
+     * tries again. The record also tells a later run that the link has run before.
      */
     private void recordTakeOver(
             LinkRunner runner, LinkView.Entry entry, ClusterView.Cluster cluster) {
         String name = entry.link().name();
-        if (leads
-                && !cluster.standalone()
-                && runner.isCaughtUp()
-                && entry.takeOverTerm() < term(cluster)
-                && recording.add(name)) {
-            var command = new LinkCommand.TakeOver(name, term(cluster));
+        long term = cluster.standalone() ? 1 : term(cluster);
+        if (leads && runner.isCaughtUp() && entry.takeOverTerm() < term && recording.add(name)) {
+            var command = new LinkCommand.TakeOver(name, term);
             var _ = here.log().log().append(command).whenComplete((_, _) -> recording.remove(name));
         }
     }

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -190,7 +191,7 @@ public final class InstanceService {
     private CompletionStage<Void> overrideAddress(
             Caller caller, ServiceName service, Instance instance, boolean setsEnabled) {
         requireValid(caller, service, List.of(instance));
-        return writer.append(
+        return appendOverride(
                 caller,
                 new AdjustOverride(
                                 service,
@@ -245,7 +246,35 @@ public final class InstanceService {
         Instance weighted = known.withWeight(command.weight().orElse(known.weight()));
         FaultException.throwIfPresent(
                 validator.addedMetadata(weighted, command.metadata().orElseGet(TreeMap::new)));
-        return writer.append(caller, command);
+        return appendOverride(caller, command);
+    }
+
+    /**
+     * Stores an override. The override of a copy names its link, so that a starting link can tell
+     * it from the override of an earlier instance.
+     */
+    private CompletionStage<Void> appendOverride(Caller caller, AdjustOverride command) {
+        String link =
+                stateMachine
+                        .view(command.service())
+                        .flatMap(view -> view.find(command.target()))
+                        .map(CopyMark::linkOf)
+                        .orElse("");
+        if (link.isEmpty()) {
+            return writer.append(caller, command);
+        }
+        NavigableMap<String, String> metadata = new TreeMap<>();
+        command.metadata().ifPresent(metadata::putAll);
+        metadata.put(CopyMark.LINK_KEY, link);
+        return writer.append(
+                caller,
+                new AdjustOverride(
+                        command.service(),
+                        command.target(),
+                        command.enabled(),
+                        command.weight(),
+                        Optional.of(metadata),
+                        command.shortLived()));
     }
 
     /** Removes everything that an operator has set for an address. */

@@ -5,6 +5,7 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.server.service.link.side.CopyRules;
+import dev.pharos.server.service.link.side.WrittenValues;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.link.LinkProblem;
 import dev.pharos.server.spi.link.LinkProblem.Kind;
@@ -12,14 +13,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A list can lag behind the writes of the link. So a value counts as an edit only if three
  * things are true: the listed value has changed, the link has not written it, and a second read
- * confirms it.
+ * confirms it. On the other side, {@link WrittenValues} also shows what other nodes have written.
  */
 final class CopyEdits {
     static final long NEVER = Long.MAX_VALUE;
@@ -64,6 +64,14 @@ final class CopyEdits {
         void restore(Instance copy) throws IOException;
     }
 
+    /** Says whether another node may be writing outdated copies to the same side. */
+    enum Rival {
+        NONE,
+        /** Another node may write, but an override hides its registrations. */
+        HIDDEN_BY_OVERRIDES,
+        POSSIBLE
+    }
+
     /** What is known about the copy at one address. */
     private static final class Copy {
         /** The values that the link has written, and that no list has shown yet. */
@@ -79,7 +87,7 @@ final class CopyEdits {
 
         boolean hasOverride;
 
-        /** Whether the copy was wanted already when this node began to run the link. */
+        /** Whether the copy existed before this node began to run the link. */
         boolean isInherited;
 
         /**
@@ -136,46 +144,38 @@ final class CopyEdits {
     /** The time that this side normally needs to list what the link has written. */
     private final long settleMillis;
 
-    /** Tests whether a wanted and a listed copy differ by an earlier edit that must stay. */
-    private final BiPredicate<Instance, Instance> keeps;
-
     private final Map<Instance.Address, Copy> copies = new HashMap<>();
     private final Map<Instance.Address, Long> undoneMillis = new HashMap<>();
     private long readMillis = AT_ONCE;
 
-    /** Whether the copies of the next observation may be older than this run of the link. */
-    private boolean inherits;
+    /** The addresses whose copies in the next observation are older than this run of the link. */
+    private final Set<Instance.Address> inherited = new HashSet<>();
 
-    private CopyEdits(
-            NodeRuntime runtime,
-            ServiceName service,
-            boolean inherits,
-            long settleMillis,
-            BiPredicate<Instance, Instance> keeps) {
-        this.inherits = inherits;
+    private Rival rival = Rival.NONE;
+
+    private CopyEdits(NodeRuntime runtime, ServiceName service, long settleMillis) {
         this.runtime = runtime;
         this.service = service;
         this.settleMillis = settleMillis;
-        this.keeps = keeps;
     }
 
     /** Watches the copies in this cluster, which lists each write at once. */
-    static CopyEdits here(NodeRuntime runtime, ServiceName service, boolean inherits) {
-        return new CopyEdits(
-                runtime, service, inherits, 0, (wanted, listed) -> !hasSameCalls(wanted, listed));
+    static CopyEdits here(NodeRuntime runtime, ServiceName service) {
+        return new CopyEdits(runtime, service, 0);
     }
 
-    /**
-     * Watches the copies on the other side. An earlier weight there is not kept, because it may be
-     * an override of the link itself.
-     */
-    static CopyEdits there(NodeRuntime runtime, ServiceName service, boolean inherits) {
-        return new CopyEdits(
-                runtime,
-                service,
-                inherits,
-                LinkedService.LISTING_MILLIS,
-                (_, listed) -> !isOnline(listed));
+    /** Watches the copies on the other side. */
+    static CopyEdits there(NodeRuntime runtime, ServiceName service) {
+        return new CopyEdits(runtime, service, LinkedService.LISTING_MILLIS);
+    }
+
+    /** Names copies of an earlier run of the link. Call this before the first observation. */
+    synchronized void inherit(Set<Instance.Address> addresses) {
+        inherited.addAll(addresses);
+    }
+
+    synchronized void setRival(Rival now) {
+        rival = now;
     }
 
     private static boolean isOnline(Instance instance) {
@@ -183,7 +183,10 @@ final class CopyEdits {
     }
 
     private static boolean isSame(Instance one, Instance other) {
-        return hasSameCalls(one, other) && one.metadata().equals(other.metadata());
+        return hasSameCalls(one, other)
+                && (one.metadata().equals(other.metadata())
+                        || WrittenValues.otherMetadata(one)
+                                .equals(WrittenValues.otherMetadata(other)));
     }
 
     private static boolean hasSameCalls(Instance one, Instance other) {
@@ -222,7 +225,7 @@ final class CopyEdits {
         copies.values().forEach(copy -> copy.isWanted = false);
         for (Instance wanted : written) {
             Copy copy = copies.computeIfAbsent(wanted.address(), _ -> new Copy(wanted));
-            copy.isInherited |= inherits;
+            copy.isInherited |= inherited.contains(wanted.address());
             recordWrite(copy, wanted, nowMillis);
             // While two connections of the link overlap, Nacos can list an address twice.
             List<Instance> entries = byAddress.getOrDefault(wanted.address(), List.of());
@@ -237,7 +240,7 @@ final class CopyEdits {
                 recordListed(copy, entries.getFirst(), nowMillis);
             }
         }
-        inherits = false;
+        inherited.clear();
         // While the other side is unreachable, a copy expires, but its edit must still arrive.
         copies.values().removeIf(copy -> !copy.isWanted && !copy.isPending());
         copies.values().forEach(copy -> copy.isListed &= copy.isWanted);
@@ -274,7 +277,9 @@ final class CopyEdits {
                     copy.isInherited
                             && copy.isForeign
                             && isOnline(copy.wanted)
-                            && keeps.test(copy.wanted, listed);
+                            && !hasSameCalls(copy.wanted, listed)
+                            && !hasSameCalls(WrittenValues.of(listed).orElse(copy.wanted), listed);
+            copy.hasOverride |= copy.isKept;
             copy.replaced = before;
         } else if (readMillis >= copy.confirmMillis) {
             recordEdit(copy, before, listed);
@@ -292,24 +297,44 @@ final class CopyEdits {
         copy.confirmMillis = NEVER;
     }
 
-    private static void recordEdit(Copy copy, Instance before, Instance listed) {
-        Predicate<Function<Instance, Object>> isEdited =
-                field ->
-                        Stream.concat(Stream.of(before), copy.unseen.stream())
-                                .map(field)
-                                .noneMatch(field.apply(listed)::equals);
+    /** Returns the values of a listed copy that some node of this cluster may have written. */
+    private Optional<Instance> writtenByANode(Copy copy, Instance listed) {
+        // A console can send back an entry that it has read before an earlier edit.
+        if (copy.hasOverride && rival != Rival.POSSIBLE) {
+            return Optional.empty();
+        }
+        // The nodes of release 0.5.0 write no entry.
+        return WrittenValues.of(listed)
+                .or(() -> Optional.of(listed).filter(_ -> rival != Rival.NONE));
+    }
+
+    /** Returns the value of one field that the link must forward after the list has changed. */
+    private <T> Optional<T> toForward(
+            Copy copy,
+            Instance before,
+            Instance listed,
+            Function<Instance, T> field,
+            Optional<T> pending) {
+        T value = field.apply(listed);
+        if (Stream.concat(Stream.of(before), copy.unseen.stream())
+                .map(field)
+                .anyMatch(value::equals)) {
+            return pending;
+        }
+        return writtenByANode(copy, listed).map(field).filter(value::equals).isPresent()
+                ? Optional.empty()
+                : Optional.of(value);
+    }
+
+    private void recordEdit(Copy copy, Instance before, Instance listed) {
         copy.pending =
                 new InstanceOverride(
-                        isEdited.test(Instance::enabled)
-                                ? Optional.of(listed.enabled())
-                                : copy.pending.enabled(),
-                        isEdited.test(Instance::weight)
-                                ? Optional.of(listed.weight())
-                                : copy.pending.weight(),
+                        toForward(copy, before, listed, Instance::enabled, copy.pending.enabled()),
+                        toForward(copy, before, listed, Instance::weight, copy.pending.weight()),
                         new TreeMap<>());
         copy.isKept = false;
         copy.isForeign = true;
-        copy.hasOverride = true;
+        copy.hasOverride |= copy.isPending();
         copy.needsCleaning = true;
         copy.actMillis = AT_ONCE;
     }
@@ -317,6 +342,18 @@ final class CopyEdits {
     /** Returns whether the list must be read and observed again now. */
     synchronized boolean isDue(long nowMillis) {
         return copies.values().stream().anyMatch(copy -> copy.dueMillis() <= nowMillis);
+    }
+
+    /**
+     * Returns whether a new copy is offline and has not been listed yet. No push shows such a copy.
+     */
+    synchronized boolean awaitsOfflineCopy(long nowMillis) {
+        return copies.values().stream()
+                .anyMatch(
+                        copy ->
+                                copy.shown == null
+                                        && !copy.wanted.enabled()
+                                        && nowMillis - copy.writtenMillis < settleMillis);
     }
 
     private synchronized List<Copy> due(boolean isPending) {

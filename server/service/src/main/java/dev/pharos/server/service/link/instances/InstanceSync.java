@@ -72,6 +72,7 @@ public final class InstanceSync {
     private final NodeRuntime runtime;
     private final Supplier<Link> link;
     private final BooleanSupplier leads;
+    private final BooleanSupplier hasRival;
     private final LocalCopies localCopies;
     private final MassLossDetector losses = new MassLossDetector();
     private final Map<ServiceName, LinkedService> services = new ConcurrentHashMap<>();
@@ -88,11 +89,13 @@ public final class InstanceSync {
 
     private long ticks;
 
-    public InstanceSync(ThisSide here, Supplier<Link> link, BooleanSupplier leads) {
+    public InstanceSync(
+            ThisSide here, Supplier<Link> link, BooleanSupplier leads, BooleanSupplier hasRival) {
         this.here = here;
         this.runtime = here.runtime();
         this.link = link;
         this.leads = leads;
+        this.hasRival = hasRival;
         this.localCopies = new LocalCopies(here, link.get());
 
         this.imports =
@@ -113,6 +116,21 @@ public final class InstanceSync {
         here.services()
                 .filter(name -> !localCopies.listed(name).isEmpty())
                 .forEach(name -> imports.add(service(name).name));
+        Link now = link.get();
+        if (here.log().find(now.name()).filter(one -> one.takeOverTerm() > 0).isPresent()) {
+            // The earlier run has copied these instances. Its copies may have ended with its
+            // connection.
+            here.services()
+                    .filter(now.scope()::includes)
+                    .forEach(
+                            name ->
+                                    service(name)
+                                            .editsThere
+                                            .inherit(
+                                                    CopyRules.addresses(
+                                                            CopyRules.originals(
+                                                                    here.instancesOf(name)))));
+        }
     }
 
     /**
@@ -126,6 +144,9 @@ public final class InstanceSync {
         }
         Collection<Instance> written = service.importer.accepted();
         List<Instance> edited = localCopies.withOverrides(service.name, written);
+        if (!service.hasObservedEdits && service.isFromStart) {
+            service.editsHere.inherit(localCopies.edited(service.name));
+        }
         service.editsHere.observe(written, edited, runtime.steadyMillis());
         service.hasObservedEdits = true;
         if (isConfirmed) {
@@ -144,12 +165,15 @@ public final class InstanceSync {
         List<Instance> adopted =
                 localCopies.listed(name).stream().map(CopyMark::removeFrom).toList();
         losses.observe(name, !adopted.isEmpty(), runtime.steadyMillis());
-        return new LinkedService(
-                runtime,
-                name,
-                localCopies.writer(name),
-                new RemoteList(adopted, runtime.steadyMillis()),
-                !hasCaughtUp);
+        var service =
+                new LinkedService(
+                        runtime,
+                        name,
+                        localCopies.writer(name),
+                        new RemoteList(adopted, runtime.steadyMillis()),
+                        !hasCaughtUp);
+        service.editsHere.inherit(CopyRules.addresses(adopted));
+        return service;
     }
 
     private void withService(ServiceName name, Consumer<LinkedService> action) {
@@ -289,7 +313,14 @@ public final class InstanceSync {
         if (now == null || now.survey == null) {
             return;
         }
-        var exchange = new ServiceExchange(here, link.get(), now, service, leads.getAsBoolean());
+        var exchange =
+                new ServiceExchange(
+                        here,
+                        link.get(),
+                        now,
+                        service,
+                        leads.getAsBoolean(),
+                        hasRival.getAsBoolean());
         boolean isAnswered =
                 service.failedReads.isDue(runtime.steadyMillis()) && readAndExport(exchange);
         if (isAnswered && exchange.link().equals(link.get())) {
@@ -315,7 +346,12 @@ public final class InstanceSync {
     private boolean export(ServiceExchange exchange) {
         LinkedService service = exchange.service();
         try {
+            boolean wasAwaited = service.editsThere.awaitsOfflineCopy(runtime.steadyMillis());
             service.exported = exchange.export();
+            if (!wasAwaited && service.editsThere.awaitsOfflineCopy(runtime.steadyMillis())) {
+                service.needsRead.set(true);
+                exchanges.addUrgent(service.name);
+            }
             service.failedExports.reset();
             forgetIfUnused(exchange);
             return true;

@@ -56,6 +56,9 @@ final class LinkedService {
     final ServiceName name;
     final RemoteList remote;
 
+    /** Whether the link has found the service while it started. */
+    final boolean isFromStart;
+
     /** Writes the copies into this cluster. Only the import queue uses it. */
     final BatchWriter importer;
 
@@ -109,21 +112,22 @@ final class LinkedService {
     volatile @Nullable LinkSession exportedBy;
 
     volatile boolean hasObservedEdits;
+    volatile boolean hasObservedEditsThere;
     volatile boolean needsImport = true;
     volatile Written imported = Written.NOTHING;
     volatile Written exported = Written.NOTHING;
 
     private long idleSinceMillis = Long.MAX_VALUE;
 
-    /** With {@code inherits}, an earlier run of the link may have left copies with edits. */
     LinkedService(
             NodeRuntime runtime,
             ServiceName name,
             BatchWriter importer,
             RemoteList remote,
-            boolean inherits) {
-        this.editsHere = CopyEdits.here(runtime, name, inherits);
-        this.editsThere = CopyEdits.there(runtime, name, inherits);
+            boolean isFromStart) {
+        this.isFromStart = isFromStart;
+        this.editsHere = CopyEdits.here(runtime, name);
+        this.editsThere = CopyEdits.there(runtime, name);
         this.name = name;
         this.importer = importer;
         this.remote = remote;
@@ -149,6 +153,7 @@ final class LinkedService {
     /** Returns whether the link must read the other side's list again to decide its next step. */
     boolean awaitsRead(long nowMillis) {
         return editsThere.isDue(nowMillis)
+                || editsThere.awaitsOfflineCopy(nowMillis)
                 || Stream.of(strays, unmarked, differences).anyMatch(one -> one.isDue(nowMillis));
     }
 

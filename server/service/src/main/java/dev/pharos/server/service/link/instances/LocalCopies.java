@@ -18,7 +18,9 @@ import dev.pharos.server.spi.StageFailures;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Registers the copies from the other side in this cluster. To the cluster, the link looks like a
@@ -112,6 +114,14 @@ final class LocalCopies {
                 .map(one -> edits.getOrDefault(one.address(), InstanceOverride.NONE).applyTo(one))
                 .map(one -> one.withEphemeral(true))
                 .toList();
+    }
+
+    /** Returns the addresses at which an operator has edited a copy of this link. Blocks. */
+    Set<Instance.Address> edited(ServiceName service) throws RefusedException {
+        return ThisSide.await(() -> here.naming().overrides(service)).entrySet().stream()
+                .filter(one -> mark.link().equals(one.getValue().metadata().get(CopyMark.LINK_KEY)))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     /** Removes what an operator has set for the address of a copy. Blocks. */

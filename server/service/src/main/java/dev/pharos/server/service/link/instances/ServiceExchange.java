@@ -15,6 +15,7 @@ import dev.pharos.server.service.link.side.OtherSide;
 import dev.pharos.server.service.link.side.RefusedException;
 import dev.pharos.server.service.link.side.Survey;
 import dev.pharos.server.service.link.side.ThisSide;
+import dev.pharos.server.service.link.side.WrittenValues;
 import dev.pharos.server.spi.link.LinkProblem.Kind;
 import java.io.IOException;
 import java.util.HashSet;
@@ -28,9 +29,15 @@ import java.util.Set;
  * An instance of this class serves one run, and its methods block.
  *
  * @param leads whether this node is the leader
+ * @param hasRival whether a node that is cut off may be running the link too
  */
 record ServiceExchange(
-        ThisSide here, Link link, LinkSession session, LinkedService service, boolean leads) {
+        ThisSide here,
+        Link link,
+        LinkSession session,
+        LinkedService service,
+        boolean leads,
+        boolean hasRival) {
     /**
      * Returns the other side's instances, or empty if they have not changed since the last read.
      */
@@ -104,6 +111,15 @@ record ServiceExchange(
                 && !Objects.equals(session.sharesDatabase, true);
     }
 
+    private CopyEdits.Rival rival() {
+        if (leads && !hasRival) {
+            return CopyEdits.Rival.NONE;
+        }
+        return leads && session.other.keepsMarks()
+                ? CopyEdits.Rival.HIDDEN_BY_OVERRIDES
+                : CopyEdits.Rival.POSSIBLE;
+    }
+
     /** Writes the copies of this cluster's instances to the other side. */
     LinkedService.Written export() throws IOException {
         List<Instance> listed = service.remote.listed();
@@ -121,6 +137,11 @@ record ServiceExchange(
         var refused =
                 session.other.writeCopies(
                         service.name, wanted, listed, findLeftovers(wanted, marked), leads);
+        if (!service.hasObservedEditsThere) {
+            service.editsThere.inherit(CopyRules.addresses(marked));
+            service.hasObservedEditsThere = true;
+        }
+        service.editsThere.setRival(rival());
         service.editsThere.observe(
                 wanted.stream().filter(one -> !refused.containsKey(one.address())).toList(),
                 marked,
@@ -154,7 +175,8 @@ record ServiceExchange(
         for (Instance stray : marked) {
             if (lasting.contains(stray.address()) && !service.unmarked.includes(stray.address())) {
                 try {
-                    session.other.restore(service.name, stray);
+                    session.other.restore(
+                            service.name, stray.withMetadata(WrittenValues.otherMetadata(stray)));
                 } catch (RefusedException _) {
                     // The instance has gone in the meantime, or the link may not write. Try again
                     // later.

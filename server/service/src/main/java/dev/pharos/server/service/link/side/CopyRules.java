@@ -31,6 +31,9 @@ public final class CopyRules {
         boolean isOn = link.instances().direction().exports() && link.scope().includes(service);
         return isOn
                 ? copies(originals(here), there, link.exportMark(), link.instances().isFallback())
+                        .stream()
+                        .map(WrittenValues::addTo)
+                        .toList()
                 : List.of();
     }
 

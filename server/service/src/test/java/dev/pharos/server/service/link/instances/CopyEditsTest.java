@@ -7,12 +7,14 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.server.fixtures.ManualRuntime;
+import dev.pharos.server.service.link.side.WrittenValues;
 import dev.pharos.server.spi.link.LinkProblem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Orders of reads, writes and edits that real servers produce only by chance. */
@@ -22,7 +24,7 @@ final class CopyEditsTest {
     private static final Instance FIRST = Instance.at(SERVICE, "127.0.0.1", 81);
 
     private final ManualRuntime runtime = new ManualRuntime();
-    private final CopyEdits edits = CopyEdits.there(runtime, SERVICE, false);
+    private final CopyEdits edits = CopyEdits.there(runtime, SERVICE);
     private final List<InstanceOverride> forwarded = new ArrayList<>();
     private final List<Instance> restored = new ArrayList<>();
     private long readMillis;
@@ -126,5 +128,51 @@ final class CopyEditsTest {
 
         assertThat(forwarded).isEmpty();
         assertThat(restored).containsExactly(FIRST);
+    }
+
+    @Test
+    void theOutdatedCopiesOfACutOffNodeNeverReachTheOriginal() {
+        Instance current = WrittenValues.addTo(FIRST.withWeight(4).withEnabled(false));
+        edits.setRival(CopyEdits.Rival.POSSIBLE);
+        // A node of release 0.5.0 has written the last copy.
+        for (Instance outdated :
+                List.of(WrittenValues.addTo(FIRST), WrittenValues.addTo(FIRST), FIRST)) {
+            read(current, current);
+            read(current, outdated);
+            act();
+        }
+        assertThat(forwarded).isEmpty();
+        assertThat(restored).containsExactly(current, current, current);
+    }
+
+    @Test
+    void anEditOfAnOutdatedCopyForwardsOnlyTheEditedValue() {
+        Instance current = WrittenValues.addTo(FIRST.withWeight(4));
+        edits.setRival(CopyEdits.Rival.POSSIBLE);
+        read(current, current);
+        read(current, WrittenValues.addTo(FIRST).withEnabled(false));
+        act();
+        assertThat(forwarded)
+                .map(edit -> edit.applyTo(current))
+                .containsExactly(current.withEnabled(false));
+    }
+
+    @Test
+    void aConsoleCanTakeAnEditBackWithTheMetadataThatItHasReadBefore() {
+        Instance edited = leaveOverride();
+        edits.setRival(CopyEdits.Rival.HIDDEN_BY_OVERRIDES);
+        read(edited, WrittenValues.addTo(FIRST));
+        act();
+        assertThat(forwarded.getLast().weight()).contains(FIRST.weight());
+    }
+
+    @Test
+    void aStartingLinkReplacesItsOwnOverride() {
+        Instance current = WrittenValues.addTo(FIRST);
+        edits.inherit(Set.of(FIRST.address()));
+        read(current, WrittenValues.addTo(FIRST.withEnabled(false)));
+        read(current, WrittenValues.addTo(FIRST.withEnabled(false)));
+        act();
+        assertThat(restored).containsExactly(current);
     }
 }
