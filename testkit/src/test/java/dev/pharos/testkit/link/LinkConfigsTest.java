@@ -192,6 +192,10 @@ final class LinkConfigsTest {
         assertThat(here.content("app.yaml")).isEmpty();
         here.linkOk("change", "old", "--local-user", "mover");
         here.awaitContent("app.yaml", "a: 1");
+
+        here.curl.ask("DELETE", "/v3/auth/user", "username", "mover");
+        there.publish("app.yaml", "a: 2");
+        here.awaitStatus("the user mover, who does not exist", "--local-user");
     }
 
     @Test

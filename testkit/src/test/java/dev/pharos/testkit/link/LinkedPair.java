@@ -11,12 +11,14 @@ import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.database.NacosDatabase;
 import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A Pharos and the other side of its link, with a line between them and a new namespace.
@@ -136,6 +138,18 @@ final class LinkedPair implements AutoCloseable {
     void restartThere() throws IOException, SettingException {
         other.orElseThrow().close();
         other = Optional.of(EmbeddedNode.start(folder.resolve("there"), otherPort, otherSettings));
+    }
+
+    /** Restarts the second Pharos with a copy of one data folder in another data folder. */
+    void restartThere(String from, String to) throws IOException, SettingException {
+        other.orElseThrow().close();
+        Path source = folder.resolve(from);
+        try (Stream<Path> files = Files.walk(source)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, folder.resolve(to).resolve(source.relativize(file)));
+            }
+        }
+        other = Optional.of(EmbeddedNode.start(folder.resolve(to), otherPort, otherSettings));
     }
 
     @Override

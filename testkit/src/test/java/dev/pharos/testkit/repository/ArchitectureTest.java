@@ -252,7 +252,8 @@ final class ArchitectureTest {
                 layer(SERVICE_ENCRYPTION).mayUse(SERVICE_SHARED),
                 layer(SERVICE_REVIEW).mayUse(SERVICE_LAYOUT, SERVICE_CONFIG, SERVICE_SHARED),
                 layer(SERVICE_NAMING).mayUse(SERVICE_MEMORY, SERVICE_SHARED),
-                layer(SERVICE_LINK).mayUse(SERVICE_CONFIG, SERVICE_NAMING, SERVICE_SHARED),
+                layer(SERVICE_LINK)
+                        .mayUse(SERVICE_LAYOUT, SERVICE_CONFIG, SERVICE_NAMING, SERVICE_SHARED),
                 layer(SERVICE_RETENTION).mayUse(SERVICE_CONFIG, SERVICE_NAMING),
                 layer(SERVICE_VERSIONED).mayUse(SERVICE_CONFIG, SERVICE_NAMING, SERVICE_SHARED),
                 layer(SERVICE_AGENT)

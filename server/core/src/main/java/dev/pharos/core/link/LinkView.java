@@ -2,6 +2,8 @@ package dev.pharos.core.link;
 
 import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.ConfigKey;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** An immutable view of all links, by name. */
 public record LinkView(ImmutableTreeMap<String, Entry> entries) {
@@ -57,7 +59,8 @@ public record LinkView(ImmutableTreeMap<String, Entry> entries) {
      *
      * @param last the fingerprint of the version that the link may replace, normally the last
      *     version that both sides had
-     * @param next the fingerprint of the version that the link is writing, or an empty string
+     * @param next the fingerprint of the version that the link is writing, or an empty string. The
+     *     marks of replaced versions may follow, each after a space.
      */
     public record Synced(ConfigKey key, String last, Phase phase, String next) {
         /**
@@ -97,7 +100,26 @@ public record LinkView(ImmutableTreeMap<String, Entry> entries) {
         public boolean allowsReplacing(String fingerprint, boolean imports) {
             return fingerprint.equals(last)
                     || (phase == (imports ? Phase.IMPORTING : Phase.EXPORTING)
-                            && fingerprint.equals(next));
+                            && fingerprint.equals(next.split(" ", -1)[0]));
+        }
+
+        /** Returns the marks of the versions that the link has replaced, the newest first. */
+        public List<String> replaced() {
+            return Stream.of(next.split(" ", -1)).skip(1).toList();
+        }
+
+        public Synced withReplaced(List<String> marks) {
+            String written = next.split(" ", -1)[0];
+            return new Synced(
+                    key,
+                    last,
+                    phase,
+                    marks.isEmpty() ? written : written + " " + String.join(" ", marks));
+        }
+
+        /** Returns whether neither side has the configuration, so that only its marks are left. */
+        public boolean isRemoved() {
+            return last.isEmpty() && phase == Phase.IDLE;
         }
     }
 

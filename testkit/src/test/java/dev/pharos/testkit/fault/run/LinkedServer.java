@@ -111,9 +111,9 @@ final class LinkedServer {
     }
 
     /**
-     * Does what an operator must do after the database has gone back in time. The older copies look
-     * like changes of a user, so the link must be told to overwrite them. A deleted copy that
-     * reappears looks like a user's own configuration, so the operator must delete it again.
+     * Resolves the conflicts that can remain after the database has gone back in time. The link
+     * does not recognize a copy that it has replaced with an unknown outcome, or a lost copy that
+     * it had deleted before.
      */
     void repairRewind() {
         IntStream.range(0, CONFIGS)

@@ -142,6 +142,14 @@ record Product(Kind kind, String name, int number, Optional<String> pharosId) {
         return number >= FIRST_WITH_GRPC && number < FIRST_WITH_ONE_PUBLIC;
     }
 
+    /**
+     * Returns whether the server keeps the listeners of the tenant {@code public} apart from the
+     * listeners of the empty tenant. Nacos 2.5.1 still does, although both get the same content.
+     */
+    boolean splitsPublicListeners() {
+        return number > 0 && !isV3();
+    }
+
     boolean isBefore14() {
         return number > 0 && number < NACOS_1_4;
     }

@@ -83,10 +83,14 @@ public final class RemoteConfigs implements ConfigSide {
     }
 
     private List<String> tenants(Namespace namespace) {
+        return tenants(namespace, product.splitsPublic());
+    }
+
+    private static List<String> tenants(Namespace namespace, boolean splitsPublic) {
         if (!namespace.isPublic()) {
             return List.of(namespace.id());
         }
-        return product.splitsPublic() ? List.of("", namespace.id()) : List.of("");
+        return splitsPublic ? List.of("", namespace.id()) : List.of("");
     }
 
     /**
@@ -177,6 +181,28 @@ public final class RemoteConfigs implements ConfigSide {
         Optional<Stored> stored = fetch(key, index.tenant());
         index.update(key, stored);
         return stored;
+    }
+
+    @Override
+    public Optional<Long> modifiedSecond(ConfigKey key) throws IOException {
+        if (!revealsDetails()) {
+            return Optional.empty();
+        }
+        RemoteHttp.Response response = http.get(path(), Forms.with(parameters(key), "show", "all"));
+        return Json.read(
+                        response.body(), json -> product.data(json).number("modifyTime", 0) / 1_000)
+                .filter(second -> second > 0);
+    }
+
+    @Override
+    public boolean lacksHistory(ConfigKey key) throws IOException {
+        return revealsDetails()
+                && pages.page(
+                                product.path("/cs/history", "/cs/history/list"),
+                                Forms.with(parameters(key), "search", "accurate"),
+                                1,
+                                1)
+                        .read(json -> product.data(json).number("totalCount", -1) == 0);
     }
 
     /** Returns the md5 that the server had stored at the last read, or an empty string. */
@@ -412,7 +438,7 @@ public final class RemoteConfigs implements ConfigSide {
         }
         String field = product.isV3() ? "listenersStatus" : "lisentersGroupkeyStatus";
         List<String> all = new ArrayList<>();
-        for (String tenant : tenants(key.namespace())) {
+        for (String tenant : tenants(key.namespace(), product.splitsPublicListeners())) {
             http.get(
                             product.path("/cs/configs/listener", "/cs/config/listener"),
                             parameters(key, tenant))

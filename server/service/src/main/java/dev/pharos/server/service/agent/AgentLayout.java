@@ -25,4 +25,9 @@ public record AgentLayout(AgentFormat format) implements Layout {
                 .map(one -> new Reference(AgentName.card(index, one.number()), true))
                 .toList();
     }
+
+    @Override
+    public boolean mayStore(ConfigKey key) {
+        return List.of(AgentName.INDEXES, AgentName.CARDS).contains(key.group());
+    }
 }

@@ -95,4 +95,9 @@ public record AssetLayout(AssetFormat format) implements Layout {
         return format.read(text, Asset.class)
                 .filter(state -> state.details().scope() == Asset.Scope.PUBLIC);
     }
+
+    @Override
+    public boolean mayStore(ConfigKey key) {
+        return AssetName.isPart(key);
+    }
 }

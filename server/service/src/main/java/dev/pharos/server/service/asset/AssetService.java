@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -117,6 +118,31 @@ public final class AssetService {
     }
 
     private Optional<SkillFiles> findSkill(Caller caller, AssetName name, Selector selector) {
+        return whileListed(name, () -> readSkill(caller, name, selector));
+    }
+
+    /**
+     * Runs a read that follows an index to its files. If a removal has overtaken the read, the
+     * missing files are no damage, so the read starts again with the new index.
+     */
+    private <T> T whileListed(AssetName name, Supplier<T> read) {
+        List<?> before = indexes(name);
+        try {
+            return read.get();
+        } catch (FaultException e) {
+            if (before.equals(indexes(name))) {
+                throw e;
+            }
+            return read.get();
+        }
+    }
+
+    private List<?> indexes(AssetName name) {
+        var stored = store.store().configs().internal().stored();
+        return List.of(stored.formal(name.published()), stored.formal(name.state()));
+    }
+
+    private Optional<SkillFiles> readSkill(Caller caller, AssetName name, Selector selector) {
         Index index =
                 store.read(caller, name.published(), Index.class)
                         .orElseThrow(() -> missing(name, Selector.LATEST));
@@ -133,6 +159,10 @@ public final class AssetService {
 
     /** Returns the online version of a prompt that a client asks for. */
     public Prompt prompt(Caller caller, AssetName name, Selector selector) {
+        return whileListed(name, () -> readPrompt(caller, name, selector));
+    }
+
+    private Prompt readPrompt(Caller caller, AssetName name, Selector selector) {
         if (selector.equals(Selector.LATEST)) {
             Prompt latest =
                     store.read(caller, name.published(), Prompt.class)

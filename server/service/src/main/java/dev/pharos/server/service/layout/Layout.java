@@ -32,4 +32,7 @@ public interface Layout {
     default String copied(ConfigKey destination, String text, Optional<Version> replaced) {
         return text;
     }
+
+    /** Returns whether a key can belong to this layout. The metadata decides whether it does. */
+    boolean mayStore(ConfigKey key);
 }

@@ -52,4 +52,10 @@ public record McpLayout(McpFormat format) implements Layout {
                 ? format.movedTo(destination.namespace(), text)
                 : text;
     }
+
+    @Override
+    public boolean mayStore(ConfigKey key) {
+        return List.of(McpStore.LISTS, McpStore.DESCRIPTIONS, McpStore.TOOLS, McpStore.RESOURCES)
+                .contains(key.group());
+    }
 }

@@ -42,6 +42,11 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
         return parts;
     }
 
+    /** Returns false if a configuration is no part, whatever its metadata is. */
+    public boolean mayBePart(ConfigKey key) {
+        return layouts.stream().anyMatch(layout -> layout.mayStore(key));
+    }
+
     /** Returns the parts that a selection lacks to contain each of its owners whole. */
     public List<Configuration> lacking(List<Configuration> selection) {
         Map<Namespace, Map<InternalConfig, List<Configuration>>> unselected = new HashMap<>();
@@ -62,9 +67,16 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
 
     /** Returns the text that a copy must have at its destination. See {@link Layout#copied}. */
     public String copied(ConfigKey destination, String text) {
+        return copied(destination, text, find(destination));
+    }
+
+    /**
+     * Returns the text of a copy that replaces the given version, which may be on another server.
+     */
+    public String copied(ConfigKey destination, String text, Optional<Version> replaced) {
         String copy = text;
         for (Layout layout : layouts) {
-            copy = layout.copied(destination, copy, find(destination));
+            copy = layout.copied(destination, copy, replaced);
         }
         return copy;
     }
@@ -81,7 +93,8 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
         return damaged(parts, Map.of());
     }
 
-    private Set<ConfigKey> damaged(
+    /** Returns the parts of one owner that would be missing or invalid after changes. */
+    public Set<ConfigKey> damaged(
             List<Configuration> parts, Map<ConfigKey, Optional<Version>> changes) {
         Function<ConfigKey, Optional<Version>> after = key -> changes.getOrDefault(key, find(key));
         Set<ConfigKey> keys = new TreeSet<>(changes.keySet());

@@ -2,6 +2,7 @@ package dev.pharos.server.service.link.configs;
 
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.link.Link;
+import dev.pharos.core.link.LinkState;
 import dev.pharos.core.link.LinkView;
 import dev.pharos.core.link.LinkView.Synced.Phase;
 import dev.pharos.core.model.ConfigKey;
@@ -15,13 +16,16 @@ import dev.pharos.server.spi.link.LinkProblem;
 import dev.pharos.server.spi.link.LinkProblem.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The writes that bring the configurations of both sides in sync. Creating a plan changes nothing.
@@ -33,9 +37,12 @@ import java.util.stream.Collectors;
 public final class ConfigPlan {
     /**
      * If more configurations than this have disappeared from the source, the link keeps their
-     * copies.
+     * copies. All configurations of an {@link Owner} count as one.
      */
     private static final int REMOVALS_MAX = 10;
+
+    /** The link remembers this many removed copies, in case the target goes back in time. */
+    private static final int REMEMBERED_REMOVALS_MAX = 10_000;
 
     /**
      * One write to one side.
@@ -57,8 +64,16 @@ public final class ConfigPlan {
         MERGE
     }
 
-    /** A write that needs the consent of an operator. */
-    public record Withheld(Step step, Kind reason) {}
+    /**
+     * A write that needs the consent of an operator.
+     *
+     * @param unit the first of the configurations that can only be written together
+     */
+    public record Withheld(Step step, Kind reason, ConfigKey unit) {
+        Withheld(Step step, Kind reason) {
+            this(step, reason, step.key());
+        }
+    }
 
     public final List<Step> steps = new ArrayList<>();
     final List<Withheld> withheld = new ArrayList<>();
@@ -72,10 +87,21 @@ public final class ConfigPlan {
 
     public int equal;
 
+    /** The owners of the configurations that differ. */
+    final Map<ConfigKey, Owner> owners = new HashMap<>();
+
+    /** The configurations that the link cannot read, or may not write. */
+    private final Set<ConfigKey> blocked = new HashSet<>();
+
+    /** The steps that would remove the configurations that only the target has. */
+    private final List<Step> onlyAtTarget = new ArrayList<>();
+
+    private final ConfigSide other;
     private final LocalConfigs local;
     private final LinkView.Entry entry;
 
-    private ConfigPlan(LocalConfigs local, LinkView.Entry entry) {
+    private ConfigPlan(LocalConfigs local, ConfigSide other, LinkView.Entry entry) {
+        this.other = other;
         this.local = local;
         this.entry = entry;
     }
@@ -92,8 +118,13 @@ public final class ConfigPlan {
             LinkView.Entry entry,
             List<Namespace> namespaces,
             Set<ConfigKey> newGrays) {
-        ConfigPlan plan = new ConfigPlan(local, entry);
-        List<ConfigKey> keys = entry.synced().values().stream().map(LinkView.Synced::key).toList();
+        ConfigPlan plan = new ConfigPlan(local, other, entry);
+        plan.forgetRemovals();
+        List<ConfigKey> keys =
+                entry.synced().values().stream()
+                        .filter(one -> !one.isRemoved())
+                        .map(LinkView.Synced::key)
+                        .toList();
         Map<Namespace, Set<ConfigKey>> recorded =
                 keys.stream()
                         .filter(key -> !GrayItems.includes(key))
@@ -117,9 +148,11 @@ public final class ConfigPlan {
             local.withGrays().forEach(key -> items.add(GrayItems.itemOf(key)));
             keys.stream().filter(GrayItems::includes).forEach(items::add);
             items.removeIf(item -> !namespaces.contains(item.namespace()));
-            items.forEach(item -> plan.compareGray(other, item));
+            items.forEach(item -> plan.compareGray(item));
         }
+        plan.findOwners();
         plan.withholdMassRemoval(recorded.values().stream().mapToInt(Set::size).sum());
+        plan.keepOwnersWhole();
         return plan;
     }
 
@@ -130,7 +163,7 @@ public final class ConfigPlan {
         return of(local, other.configs(), entry, survey.namespaces(), Set.of());
     }
 
-    private void compareGray(ConfigSide other, ConfigKey item) {
+    private void compareGray(ConfigKey item) {
         try {
             compare(
                     item,
@@ -151,6 +184,7 @@ public final class ConfigPlan {
         keys.addAll(there.keySet());
         keysThere.addAll(there.keySet());
         keys.removeAll(unclear.keySet());
+        blocked.addAll(unclear.keySet());
         unclear.forEach((key, reason) -> problems.add(Kind.UNREADABLE_THERE.at(key, reason)));
         for (ConfigKey key : keys) {
             String md5Here = here.getOrDefault(key, "");
@@ -174,7 +208,36 @@ public final class ConfigPlan {
             note(LinkView.Synced.equal(key, fingerprint(key, md5Here)));
         } else if (entry.link().configs().direction() != Link.Direction.NONE) {
             boolean imports = entry.link().configs().direction().imports();
-            follow(key, imports, imports ? md5There : md5Here, imports ? md5Here : md5There);
+            String targetMd5 = imports ? md5Here : md5There;
+            try {
+                String sourceMd5 = md5OfCopy(key, imports, imports ? md5There : md5Here);
+                if (sourceMd5.equals(targetMd5)) {
+                    equal++;
+                    note(LinkView.Synced.equal(key, fingerprint(key, targetMd5)));
+                } else {
+                    follow(key, imports, sourceMd5, targetMd5);
+                }
+            } catch (IOException e) {
+                block(key, e);
+            }
+        }
+    }
+
+    /** Returns the md5 that the copy of a version must have. See {@link LocalConfigs#copyOf}. */
+    private String md5OfCopy(ConfigKey key, boolean imports, String sourceMd5) throws IOException {
+        if (sourceMd5.isEmpty() || !LocalConfigs.mayAdapt(key)) {
+            return sourceMd5;
+        }
+        var source = (imports ? other : local).read(key);
+        return ConfigSide.Version.md5Of(source).equals(sourceMd5)
+                ? ConfigSide.Version.md5Of(
+                        local.copyOf(key, source, (imports ? local : other).read(key)))
+                : sourceMd5;
+    }
+
+    private void block(ConfigKey key, IOException cause) {
+        if (blocked.add(key)) {
+            problems.add(Kind.COPY_FAILED.at(key, Phrase.messageOf(cause)));
         }
     }
 
@@ -204,8 +267,15 @@ public final class ConfigPlan {
      * #synced}. The caller must store these notes before it writes.
      */
     void prepareWrites(Set<Step> approved) {
-        withheld.stream().map(Withheld::step).filter(approved::contains).forEach(steps::add);
-        withheld.removeIf(one -> approved.contains(one.step()));
+        Set<ConfigKey> waiting =
+                withheld.stream()
+                        .filter(one -> !approved.contains(one.step()))
+                        .map(Withheld::unit)
+                        .collect(Collectors.toSet());
+        withheld.stream()
+                .filter(one -> !waiting.contains(one.unit()))
+                .forEach(one -> steps.add(one.step()));
+        withheld.removeIf(one -> !waiting.contains(one.unit()));
         approved.stream().filter(step -> step.action() == Action.DESCRIBE).forEach(this::add);
         for (Step step : steps) {
             if (!DubboEntries.includes(step.key())) {
@@ -217,15 +287,55 @@ public final class ConfigPlan {
                 .forEach(one -> note(one.step(), Phase.KEPT));
     }
 
-    /** Returns the records to store after these writes have succeeded. */
-    List<LinkView.Synced> recordsAfter(Collection<Step> done) {
-        return done.stream()
-                .filter(step -> !DubboEntries.includes(step.key()))
-                .map(
-                        step ->
-                                LinkView.Synced.equal(
-                                        step.key(), fingerprint(step.key(), step.sourceMd5())))
-                .toList();
+    /**
+     * Returns the records to store after writes have succeeded.
+     *
+     * @param done the writes, each with the mark of the version that it has replaced
+     */
+    List<LinkView.Synced> recordsAfter(Map<Step, Optional<String>> done) {
+        List<LinkView.Synced> records = new ArrayList<>();
+        done.forEach(
+                (step, mark) -> {
+                    ConfigKey key = step.key();
+                    if (!DubboEntries.includes(key)) {
+                        records.add(
+                                LinkView.Synced.equal(key, fingerprint(key, step.sourceMd5()))
+                                        .withReplaced(
+                                                ReplacedMarks.plus(
+                                                        mark, entry.synced(key).replaced())));
+                    }
+                });
+        return records;
+    }
+
+    /** Limits the records of removed copies, so that they never take the place of other records. */
+    private void forgetRemovals() {
+        entry.synced().values().stream()
+                .filter(LinkView.Synced::isRemoved)
+                .skip(
+                        entry.synced().size() > LinkState.SYNCED_MAX / 2
+                                ? 0
+                                : REMEMBERED_REMOVALS_MAX)
+                .forEach(one -> synced.add(one.withReplaced(List.of())));
+    }
+
+    /** Returns whether the target has gone back to a version that the link has replaced. */
+    private boolean hasGoneBack(Step step, LinkView.Synced known) {
+        List<String> replaced = new ArrayList<>(known.replaced());
+        ReplacedMarks marks = new ReplacedMarks(local, other);
+        try {
+            if (replaced.isEmpty() || !replaced.remove(marks.of(step).orElse(""))) {
+                return false;
+            }
+            if (marks.isRemovedByUser(step)) {
+                // The removal must still count when the history has expired.
+                synced.add(known.withReplaced(replaced));
+                return false;
+            }
+            return true;
+        } catch (IOException _) {
+            return false; // the difference counts as a conflict until the next poll
+        }
     }
 
     private void note(Step step, Phase phase) {
@@ -234,7 +344,8 @@ public final class ConfigPlan {
         note(new LinkView.Synced(step.key(), target, phase, source));
     }
 
-    private void note(LinkView.Synced now) {
+    private void note(LinkView.Synced versions) {
+        LinkView.Synced now = versions.withReplaced(entry.synced(versions.key()).replaced());
         if (!now.equals(entry.synced(now.key()))) {
             synced.add(now);
         }
@@ -248,13 +359,15 @@ public final class ConfigPlan {
         LinkView.Synced known = entry.synced(key);
         Action action = sourceMd5.isEmpty() ? Action.REMOVE : Action.COPY;
         Step step = new Step(key, imports, action, sourceMd5, targetMd5);
-        boolean isReplaceable = known.allowsReplacing(fingerprint(key, targetMd5), imports);
+        boolean isReplaceable =
+                known.allowsReplacing(fingerprint(key, targetMd5), imports)
+                        || hasGoneBack(step, known);
         if (isReplaceable && !(sourceMd5.isEmpty() && known.phase() == Phase.KEPT)) {
             add(step);
         } else if (sourceMd5.isEmpty() && known.last().isEmpty()) {
             // DetailCheck names a gray release that only the target has.
             if (!GrayItems.includes(key)) {
-                problems.add((imports ? Kind.ONLY_HERE : Kind.ONLY_THERE).at(key));
+                onlyAtTarget.add(step);
             }
         } else if (isAllowed(step)) {
             Kind changed = imports ? Kind.CHANGED_HERE : Kind.CHANGED_THERE;
@@ -275,6 +388,7 @@ public final class ConfigPlan {
         boolean isProtected = step.imports() && local.isProtected(step.key());
         boolean isSecret = !step.imports() && local.holdsBack(GrayItems.configOf(step.key()));
         if (isProtected || isSecret) {
+            blocked.add(step.key());
             problems.add((isProtected ? Kind.PROTECTED : Kind.SECRET).at(step.key()));
         }
         return !isProtected && !isSecret;
@@ -287,11 +401,109 @@ public final class ConfigPlan {
     private void withholdMassRemoval(int recorded) {
         List<Step> removals =
                 steps.stream().filter(step -> step.action() == Action.REMOVE).toList();
-        long contents = removals.stream().filter(step -> !GrayItems.includes(step.key())).count();
-        if (contents > REMOVALS_MAX || (contents > 1 && contents == recorded)) {
+        List<ConfigKey> contents =
+                removals.stream().map(Step::key).filter(key -> !GrayItems.includes(key)).toList();
+        long objects =
+                contents.stream().filter(key -> !owners.containsKey(key)).count()
+                        + contents.stream()
+                                .filter(owners::containsKey)
+                                .map(owners::get)
+                                .distinct()
+                                .count();
+        if (objects > REMOVALS_MAX || (objects > 1 && contents.size() == recorded)) {
             steps.removeIf(step -> step.action() == Action.REMOVE);
             removals.forEach(step -> withheld.add(new Withheld(step, Kind.MANY_REMOVED)));
         }
+    }
+
+    private void findOwners() {
+        steps.forEach(step -> findOwner(step.key()));
+        withheld.forEach(one -> findOwner(one.step().key()));
+        if (!owners.isEmpty()) {
+            List.copyOf(blocked).forEach(this::findOwner);
+            onlyAtTarget.forEach(step -> findOwner(step.key()));
+        }
+    }
+
+    private void findOwner(ConfigKey key) {
+        try {
+            Owner.of(local, other, key).ifPresent(owner -> owners.put(key, owner));
+        } catch (IOException e) {
+            block(key, e);
+        }
+    }
+
+    private Set<Owner> ownersOf(Stream<ConfigKey> keys) {
+        return keys.filter(owners::containsKey).map(owners::get).collect(Collectors.toSet());
+    }
+
+    /** Extends each obstacle and each conflict of a configuration to all parts of its owner. */
+    private void keepOwnersWhole() {
+        Set<Owner> stopped = ownersOf(blocked.stream());
+        Predicate<Step> isStopped =
+                step ->
+                        !DubboEntries.includes(step.key())
+                                && (blocked.contains(step.key())
+                                        || stopped.contains(owners.get(step.key())));
+        steps.removeIf(isStopped);
+        withheld.removeIf(one -> isStopped.test(one.step()));
+
+        Set<Owner> changed = mixedOwners();
+        changed.addAll(
+                ownersOf(
+                        withheld.stream()
+                                .filter(one -> one.reason() != Kind.MANY_REMOVED)
+                                .map(one -> one.step().key())));
+        Kind conflict =
+                entry.link().configs().direction().imports()
+                        ? Kind.CHANGED_HERE
+                        : Kind.CHANGED_THERE;
+        withhold(steps, changed, conflict);
+        withhold(onlyAtTarget, changed, conflict);
+        withhold(
+                steps, ownersOf(withheld.stream().map(one -> one.step().key())), Kind.MANY_REMOVED);
+
+        Map<Owner, ConfigKey> units = new HashMap<>();
+        withheld.replaceAll(
+                one -> {
+                    Owner owner = owners.get(one.unit());
+                    return owner == null
+                            ? one
+                            : new Withheld(
+                                    one.step(),
+                                    one.reason(),
+                                    units.computeIfAbsent(owner, _ -> one.unit()));
+                });
+    }
+
+    /**
+     * Returns the owners whose copy would clash with parts that only the target has. Either these
+     * parts may need a removed part, or they belong to another object with the same name.
+     */
+    private Set<Owner> mixedOwners() {
+        List<Step> all =
+                Stream.concat(steps.stream(), withheld.stream().map(Withheld::step)).toList();
+        Set<Owner> shrinking =
+                ownersOf(
+                        all.stream().filter(step -> step.action() == Action.REMOVE).map(Step::key));
+        Set<Owner> mixed = new HashSet<>(ownersOf(onlyAtTarget.stream().map(Step::key)));
+        mixed.retainAll(ownersOf(all.stream().map(Step::key)));
+        mixed.removeIf(
+                owner ->
+                        !shrinking.contains(owner)
+                                && owner.parts(local).stream()
+                                        .anyMatch(
+                                                part ->
+                                                        !entry.synced(part.key())
+                                                                .last()
+                                                                .isEmpty()));
+        return mixed;
+    }
+
+    private void withhold(List<Step> from, Set<Owner> selected, Kind reason) {
+        Predicate<Step> isSelected = step -> selected.contains(owners.get(step.key()));
+        from.stream().filter(isSelected).forEach(step -> withheld.add(new Withheld(step, reason)));
+        from.removeIf(isSelected);
     }
 
     /**
@@ -331,6 +543,11 @@ public final class ConfigPlan {
     /** Returns the problems, including the writes that wait for the consent of an operator. */
     public List<LinkProblem> allProblems() {
         List<LinkProblem> all = new ArrayList<>(problems);
+        onlyAtTarget.forEach(
+                step ->
+                        all.add(
+                                (step.imports() ? Kind.ONLY_HERE : Kind.ONLY_THERE)
+                                        .at(step.key())));
         withheld.forEach(one -> all.add(one.reason().at(one.step().key())));
         return all;
     }

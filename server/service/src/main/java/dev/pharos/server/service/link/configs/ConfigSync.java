@@ -24,18 +24,20 @@ import dev.pharos.server.spi.link.LinkProblem;
 import dev.pharos.server.spi.link.LinkProblem.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
@@ -69,10 +71,17 @@ public final class ConfigSync {
      * @param version the md5 of the written content, so that a corrected content is tried at once
      */
     private record Attempt(String item, boolean imports, String version) {
-        static Attempt of(Step step) {
-            return new Attempt(step.key().toString(), step.imports(), step.sourceMd5());
+        static Attempt of(List<Step> unit) {
+            Step first = unit.getFirst();
+            return new Attempt(
+                    first.key().toString(),
+                    first.imports(),
+                    unit.stream().map(Step::sourceMd5).collect(Collectors.joining()));
         }
     }
+
+    /** The version that a step writes, and the version that it replaces. */
+    private record Versions(Optional<Version> wanted, Optional<Version> current) {}
 
     /** A write that has failed. */
     private record Refused(LinkProblem problem, Backoff backoff) {}
@@ -116,16 +125,28 @@ public final class ConfigSync {
 
     /**
      * Lets the next run make withheld writes, and returns the names of their configurations. An
-     * empty list selects all of them.
+     * empty list selects all of them. A part of an {@link Owner} selects all its parts.
      */
     public List<String> approve(List<String> names) {
         List<Step> steps = new ArrayList<>();
+        Predicate<Step> isNamed = step -> names.isEmpty() || names.contains(step.key().toString());
         result.ifPresent(
                 last -> {
-                    last.withheld().forEach(one -> steps.add(one.step()));
-                    last.details().ifPresent(one -> steps.addAll(one.steps(last.link())));
+                    Set<ConfigKey> units =
+                            last.withheld().stream()
+                                    .filter(one -> isNamed.test(one.step()))
+                                    .map(ConfigPlan.Withheld::unit)
+                                    .collect(Collectors.toSet());
+                    last.withheld().stream()
+                            .filter(one -> units.contains(one.unit()))
+                            .forEach(one -> steps.add(one.step()));
+                    last.details()
+                            .ifPresent(
+                                    one ->
+                                            one.steps(last.link()).stream()
+                                                    .filter(isNamed)
+                                                    .forEach(steps::add));
                 });
-        steps.removeIf(step -> !names.isEmpty() && !names.contains(step.key().toString()));
         approved.addAll(steps);
         return steps.stream().map(step -> step.key().toString()).distinct().sorted().toList();
     }
@@ -184,25 +205,27 @@ public final class ConfigSync {
             report(session, link, plan, details, plan.equal, false);
         }
         Set<Attempt> attempts = createNamespaces(local, other, survey, plan);
-        plan.steps.forEach(step -> attempts.add(Attempt.of(step)));
+        List<List<List<Step>>> rounds = rounds(plan);
+        rounds.forEach(round -> round.forEach(unit -> attempts.add(Attempt.of(unit))));
         refused.keySet().retainAll(attempts);
-        Queue<Step> done = new ConcurrentLinkedQueue<>();
+        Map<Step, Optional<String>> done = new ConcurrentHashMap<>();
         AtomicBoolean isSettled = new AtomicBoolean(true);
-        Parallel.Action<Step> writeStep =
-                step -> {
-                    if (mayWrite.getAsBoolean() && write(step, local, other)) {
-                        done.add(step);
-                    } else {
+        Parallel.Action<List<Step>> writeUnit =
+                unit -> {
+                    var owner = Optional.ofNullable(plan.owners.get(unit.getFirst().key()));
+                    if (!mayWrite.getAsBoolean() || !writeUnit(unit, owner, local, other, done)) {
                         isSettled.set(false);
                     }
                 };
-        Parallel.each(
-                here.runtime(),
-                plan.steps,
-                step -> attempt(Attempt.of(step), () -> writeStep.run(step)));
+        for (List<List<Step>> round : rounds) {
+            Parallel.each(
+                    here.runtime(),
+                    round,
+                    unit -> attempt(Attempt.of(unit), () -> writeUnit.run(unit)));
+        }
         record(link, revision, plan.recordsAfter(done));
         long copied =
-                done.stream()
+                done.keySet().stream()
                         .filter(step -> step.action() == ConfigPlan.Action.COPY)
                         .filter(step -> !GrayItems.includes(step.key()))
                         .count();
@@ -210,6 +233,26 @@ public final class ConfigSync {
             details.ifPresent(one -> one.checkSome(local, other, plan.keysThere));
         }
         report(session, link, plan, details, plan.equal + (int) copied, isSettled.get());
+    }
+
+    /**
+     * Groups the steps into units that are written together, and the units into rounds. The owners
+     * come after the other copies and before the other removals, because a file whose group Nacos
+     * has hashed does not reveal its owner.
+     */
+    private static List<List<List<Step>>> rounds(ConfigPlan plan) {
+        List<List<Step>> copies = new ArrayList<>();
+        List<List<Step>> removals = new ArrayList<>();
+        Map<Owner, List<Step>> owned = new HashMap<>();
+        for (Step step : plan.steps.stream().sorted(Comparator.comparing(Step::key)).toList()) {
+            Owner owner = plan.owners.get(step.key());
+            if (owner != null) {
+                owned.computeIfAbsent(owner, _ -> new ArrayList<>()).add(step);
+            } else {
+                (step.action() == ConfigPlan.Action.REMOVE ? removals : copies).add(List.of(step));
+            }
+        }
+        return List.of(copies, List.copyOf(owned.values()), removals);
     }
 
     /** Stores records that are based on the given revision, and returns the new revision. */
@@ -302,28 +345,77 @@ public final class ConfigSync {
     }
 
     /**
-     * Reads both sides, and makes one write. Returns false without writing if either side has
-     * changed since the plan was made.
+     * Makes the writes of one unit, and adds them to {@code done} with the marks of the replaced
+     * versions. Returns false without writing if either side has changed since the plan was made.
      */
-    private boolean write(Step step, ConfigSide local, ConfigSide other) throws IOException {
-        pace.await();
-        ConfigKey key = step.key();
-        ConfigSide target = step.imports() ? local : other;
-        if (GrayItems.includes(key)) {
-            return GrayItems.write(step, step.imports() ? other : local, target);
+    private boolean writeUnit(
+            List<Step> unit,
+            Optional<Owner> owner,
+            LocalConfigs local,
+            ConfigSide other,
+            Map<Step, Optional<String>> done)
+            throws IOException {
+        Map<Step, Optional<String>> marks = new HashMap<>();
+        for (Step step : unit) {
+            marks.put(step, new ReplacedMarks(local, other).of(step));
         }
+        boolean isWritten =
+                owner.isPresent()
+                        ? writeOwner(owner.get(), unit, local, other)
+                        : write(unit.getFirst(), local, other);
+        if (isWritten) {
+            done.putAll(marks);
+        }
+        return isWritten;
+    }
+
+    private boolean writeOwner(Owner owner, List<Step> unit, LocalConfigs local, ConfigSide other)
+            throws IOException {
+        OwnerCopy copy = new OwnerCopy(local, owner);
+        for (Step step : unit) {
+            pace.await();
+            Optional<Versions> read = read(step, local, other);
+            if (read.isEmpty()) {
+                return false;
+            }
+            copy.add(step, read.get().wanted(), read.get().current());
+        }
+        copy.write(unit.getFirst().imports(), other, pace);
+        return true;
+    }
+
+    /** Reads both sides. Returns empty if either side has changed since the plan was made. */
+    private static Optional<Versions> read(Step step, LocalConfigs local, ConfigSide other)
+            throws IOException {
+        ConfigKey key = step.key();
         Optional<Version> there;
         try {
             there = other.read(key);
         } catch (IOException e) {
             throw new UnreadableException(e);
         }
-        Optional<Version> wanted = step.imports() ? there : local.read(key);
         Optional<Version> current = step.imports() ? local.read(key) : there;
-        if (!Version.md5Of(wanted).equals(step.sourceMd5())
-                || !Version.md5Of(current).equals(step.targetMd5())) {
+        Optional<Version> wanted =
+                local.copyOf(key, step.imports() ? there : local.read(key), current);
+        return Version.md5Of(wanted).equals(step.sourceMd5())
+                        && Version.md5Of(current).equals(step.targetMd5())
+                ? Optional.of(new Versions(wanted, current))
+                : Optional.empty();
+    }
+
+    private boolean write(Step step, LocalConfigs local, ConfigSide other) throws IOException {
+        pace.await();
+        ConfigKey key = step.key();
+        ConfigSide target = step.imports() ? local : other;
+        if (GrayItems.includes(key)) {
+            return GrayItems.write(step, step.imports() ? other : local, target);
+        }
+        Optional<Versions> read = read(step, local, other);
+        if (read.isEmpty()) {
             return false;
         }
+        Optional<Version> wanted = read.get().wanted();
+        Optional<Version> current = read.get().current();
         if (wanted.isEmpty()) {
             target.remove(key, step.targetMd5());
         } else if (step.action() == ConfigPlan.Action.MERGE && current.isPresent()) {

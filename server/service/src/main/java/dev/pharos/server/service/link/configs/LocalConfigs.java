@@ -1,20 +1,28 @@
 package dev.pharos.server.service.link.configs;
 
 import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.link.LinkView;
+import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.core.review.ConfigChange;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigEditor;
+import dev.pharos.server.service.config.edit.InternalConfigs;
+import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.service.link.side.ConfigSide;
+import dev.pharos.server.service.link.side.Pace;
 import dev.pharos.server.service.link.side.RefusedException;
 import dev.pharos.server.service.link.side.ThisSide;
 import dev.pharos.server.spi.Caller;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +33,9 @@ import java.util.Optional;
  * protection, syntax checks and encryption apply.
  */
 public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
+    /** This many bytes of contents fit into one entry of the replicated log. */
+    private static final long WRITE_MAX_BYTES = 9 << 20;
+
     @Override
     public List<NamespaceDefinition> namespaces() {
         return here.configState().namespaces();
@@ -63,6 +74,48 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
         } catch (FaultException e) {
             throw new RefusedException(e.fault().phrase());
         }
+    }
+
+    @Override
+    public Optional<Long> modifiedSecond(ConfigKey key) {
+        return here.configState().formal(key).map(one -> one.modified().atMillis() / 1_000);
+    }
+
+    @Override
+    public boolean lacksHistory(ConfigKey key) throws RefusedException {
+        try {
+            return here.configs().history().rows(Caller.NODE, key).isEmpty();
+        } catch (FaultException e) {
+            throw new RefusedException(e.fault().phrase());
+        }
+    }
+
+    InternalConfigs internal() {
+        return here.configs().internal();
+    }
+
+    /**
+     * Returns whether the copy of a configuration can differ from its source. See {@link #copyOf}.
+     */
+    static boolean mayAdapt(ConfigKey key) {
+        return AssetName.isPart(key) && !AssetName.isFile(key);
+    }
+
+    /** Returns the version that a link writes to its target. A link never makes a skill public. */
+    public Optional<Version> copyOf(
+            ConfigKey key, Optional<Version> source, Optional<Version> target) {
+        if (source.isEmpty() || !mayAdapt(key)) {
+            return source;
+        }
+        ConfigContent content = source.get().content();
+        String text = internal().copied(key, content.text(), target.map(LocalConfigs::stored));
+        return text.equals(content.text())
+                ? source
+                : Optional.of(new Version(content.withText(text), source.get().metadata()));
+    }
+
+    static ConfigChange.Version stored(Version version) {
+        return new ConfigChange.Version(version.content(), version.metadata());
     }
 
     @Override
@@ -130,23 +183,72 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
     @Override
     public void publish(ConfigKey key, Version version, String expectedMd5)
             throws RefusedException {
-        write(
-                new ConfigEdit.Replace(
-                        key, version.content(), version.metadata(), expected(expectedMd5)));
+        write(edit(new Write(key, Optional.of(version), expectedMd5)));
     }
 
     @Override
     public void remove(ConfigKey key, String expectedMd5) throws RefusedException {
-        write(new ConfigEdit.Remove(key, expected(expectedMd5), true));
+        write(edit(new Write(key, Optional.empty(), expectedMd5)));
     }
 
     private static Optional<ConfigCommand.Expected> expected(String md5) {
         return Optional.of(new ConfigCommand.Expected(md5, true));
     }
 
+    /** Makes the writes atomically, unless they are too large for one entry of the log. */
+    @Override
+    public void writeAll(List<Write> writes, Pace pace) throws RefusedException {
+        // As in an upload, the syntax check does not apply to the files of a skill.
+        boolean isGenerated = writes.stream().map(Write::key).allMatch(AssetName::isPart);
+        List<ConfigEdit> edits = new ArrayList<>();
+        long free = WRITE_MAX_BYTES;
+        for (Write one : writes) {
+            long bytes =
+                    MemorySize.utf8(one.key().toString())
+                            + MemorySize.utf8(
+                                    one.version()
+                                            .map(version -> version.content().text())
+                                            .orElse(""));
+            if (bytes > free) {
+                write(List.copyOf(edits), isGenerated);
+                edits.clear();
+                free = WRITE_MAX_BYTES;
+            }
+            edits.add(edit(one));
+            free -= bytes;
+        }
+        write(edits, isGenerated);
+    }
+
+    private static ConfigEdit edit(Write write) {
+        var expected = expected(write.expectedMd5());
+        return write.version()
+                .<ConfigEdit>map(
+                        one ->
+                                new ConfigEdit.Replace(
+                                        write.key(), one.content(), one.metadata(), expected))
+                .orElseGet(() -> new ConfigEdit.Remove(write.key(), expected, true));
+    }
+
     private void write(ConfigEdit edit) throws RefusedException {
-        Caller caller = ThisSide.caller(link, link.configs().localUser());
-        var options = new ConfigEditor.Options(caller.app(), true);
-        ThisSide.await(() -> here.configs().editor().write(caller, edit, options));
+        write(List.of(edit), false);
+    }
+
+    private void write(List<ConfigEdit> edits, boolean isGenerated) throws RefusedException {
+        String user = link.configs().localUser();
+        Caller caller = ThisSide.caller(link, user);
+        var options = new ConfigEditor.Options(caller.app(), true, isGenerated);
+        try {
+            ThisSide.await(() -> here.configs().editor().write(caller, edits, options));
+        } catch (RefusedException e) {
+            if (user.isEmpty() || here.accounts().get().users().get(user).isPresent()) {
+                throw e;
+            }
+            throw new RefusedException(
+                    new Phrase(
+                                    "the link writes as the user {user}, who does not exist in this cluster. Create that user, or choose another user with pharos link change {link} --local-user")
+                            .with("user", user)
+                            .with("link", link.name()));
+        }
     }
 }

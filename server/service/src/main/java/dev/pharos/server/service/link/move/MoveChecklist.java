@@ -124,6 +124,14 @@ public record MoveChecklist(
                     found.missing,
                     importCommand(lacksNamespace ? "namespaces,configurations" : "configurations"));
         }
+        if (found.different.isEmpty() && !scan.promptsWithoutLabels.isEmpty()) {
+            return open(
+                    Topic.CONFIGURATIONS,
+                    new Phrase(
+                            "the link cannot copy the labels of these prompts from {link} ({count} in total). Set the labels of each prompt here, in the console or with PUT /v3/admin/ai/prompt/labels. If a prompt has no labels, send an empty JSON object"),
+                    scan.promptsWithoutLabels,
+                    "");
+        }
         Phrase text =
                 new Phrase(
                         "{count} {count:configuration has|configurations have} a different content,"
@@ -372,9 +380,12 @@ public record MoveChecklist(
                         ? new Phrase(
                                 "only this cluster has these users, roles and permissions. If you"
                                         + " have removed one at {link}, remove it here too")
-                        : new Phrase(
-                                "these instances are registered on both sides. Delete them at"
-                                        + " {link}, so that a change here applies to both sides");
+                        : topic == Topic.CONFIGURATIONS
+                                ? new Phrase(
+                                        "these skills are public at {link}, but private here. If clients download them without a login, make them public here too")
+                                : new Phrase(
+                                        "these instances are registered on both sides. Delete them at"
+                                                + " {link}, so that a change here applies to both sides");
         List<Phrase> parts =
                 Stream.of(text, note.with("link", name())).filter(one -> !one.isEmpty()).toList();
         return new MoveStep(topic, state, Phrase.clauses(parts), "", LinkStatus.Names.of(notable));

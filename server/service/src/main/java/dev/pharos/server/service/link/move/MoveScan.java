@@ -1,6 +1,7 @@
 package dev.pharos.server.service.link.move;
 
 import dev.pharos.core.access.AccessView;
+import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.ConfigKey;
@@ -9,10 +10,12 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.service.link.configs.ConfigComparison;
 import dev.pharos.server.service.link.configs.ConfigSync;
 import dev.pharos.server.service.link.configs.DetailCheck;
 import dev.pharos.server.service.link.configs.LocalConfigs;
+import dev.pharos.server.service.link.side.ConfigSide.Version;
 import dev.pharos.server.service.link.side.CopyRules;
 import dev.pharos.server.service.link.side.IoTask;
 import dev.pharos.server.service.link.side.LinkSession;
@@ -78,6 +81,9 @@ public final class MoveScan {
 
     /** The accounts of the other side, or empty if it does not list them. */
     volatile Optional<StoredAccounts> accounts = Optional.empty();
+
+    /** The prompts of a Nacos whose labels nobody has set in this cluster. */
+    final Set<String> promptsWithoutLabels = ConcurrentHashMap.newKeySet();
 
     volatile boolean revealsTagGrays;
     volatile boolean requiresLogin;
@@ -217,6 +223,15 @@ public final class MoveScan {
 
     private void check(ConfigKey key) {
         attempt(() -> clients.addAll(other.listeners(key)), Topic.APPLICATIONS);
+        if (other.pharosId().isEmpty()) {
+            // Nacos keeps the labels of prompts outside of its configurations.
+            AssetName.owning(key, ConfigMetadata.NONE)
+                    .filter(
+                            name ->
+                                    name.kind() == AssetName.Kind.PROMPT
+                                            && here.configState().formal(name.state()).isEmpty())
+                    .ifPresent(name -> promptsWithoutLabels.add(nameOf(name)));
+        }
         if (!sharesDatabase) {
             attempt(() -> compare(key), Topic.CONFIGURATIONS, Topic.GRAY_RELEASES);
         }
@@ -228,7 +243,11 @@ public final class MoveScan {
         if (!compared.grayFailure().isEmpty()) {
             grayFailure = compared.grayFailure();
         }
-        if (compared.there().isPresent()
+        if (isPublicOnlyAt(key, compared.there(), compared.here())) {
+            AssetName.owning(key, compared.there().orElseThrow().metadata())
+                    .ifPresent(name -> found(Topic.CONFIGURATIONS).notable.add(nameOf(name)));
+        } else if (compared.there().isPresent()
+                && !isPublicOnlyAt(key, compared.here(), compared.there())
                 && !(compared.hasSameContent() && compared.hasSameDetails())) {
             found(Topic.CONFIGURATIONS).add(key, compared.here().isPresent());
         }
@@ -238,6 +257,18 @@ public final class MoveScan {
         if (!compared.lackedGrays().isEmpty() && !isSuperseded) {
             found(Topic.GRAY_RELEASES).add(key, !compared.graysHere().isEmpty());
         }
+    }
+
+    /** Returns whether two versions differ only in that the first version makes a skill public. */
+    private boolean isPublicOnlyAt(
+            ConfigKey key, Optional<Version> first, Optional<Version> second) {
+        String md5 = Version.md5Of(second);
+        return !Version.md5Of(first).equals(md5)
+                && Version.md5Of(local.copyOf(key, first, second)).equals(md5);
+    }
+
+    private static String nameOf(AssetName asset) {
+        return asset.namespace().id() + "/" + asset.name();
     }
 
     private void checkAccounts() throws IOException {

@@ -87,6 +87,13 @@ public interface ConfigSide {
         }
     }
 
+    /**
+     * A publication, or a removal if the version is empty.
+     *
+     * @param expectedMd5 see {@link ConfigSide#publish}
+     */
+    record Write(ConfigKey key, Optional<Version> version, String expectedMd5) {}
+
     /** Returns the created namespaces, without the public namespace. */
     List<NamespaceDefinition> namespaces() throws IOException;
 
@@ -111,6 +118,12 @@ public interface ConfigSide {
 
     /** Returns the current version of a configuration. */
     Optional<Version> read(ConfigKey key) throws IOException;
+
+    /** Returns the time of the last change in seconds since 1970, or empty if it is unknown. */
+    Optional<Long> modifiedSecond(ConfigKey key) throws IOException;
+
+    /** Returns true only if the side has a history, and the configuration does not occur in it. */
+    boolean lacksHistory(ConfigKey key) throws IOException;
 
     /** Returns the gray releases of a configuration, as far as the side reveals them. */
     List<Gray> grays(ConfigKey key) throws IOException;
@@ -144,4 +157,18 @@ public interface ConfigSide {
      * compare-and-set for removals.
      */
     void remove(ConfigKey key, String expectedMd5) throws IOException;
+
+    /**
+     * Makes writes in their order, and stops at the first failure. A side may make them atomically.
+     */
+    default void writeAll(List<Write> writes, Pace pace) throws IOException {
+        for (Write write : writes) {
+            pace.await();
+            if (write.version().isPresent()) {
+                publish(write.key(), write.version().get(), write.expectedMd5());
+            } else {
+                remove(write.key(), write.expectedMd5());
+            }
+        }
+    }
 }

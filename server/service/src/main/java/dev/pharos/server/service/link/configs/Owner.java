@@ -1,0 +1,37 @@
+package dev.pharos.server.service.link.configs;
+
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.review.ConfigChange;
+import dev.pharos.server.service.layout.InternalConfig;
+import dev.pharos.server.service.link.side.ConfigSide;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** A skill, a prompt, an MCP server or an agent. A link copies all its configurations, or none. */
+record Owner(Namespace namespace, InternalConfig object) {
+
+    /** Returns the owner of a configuration that at least one side has. Blocks. */
+    static Optional<Owner> of(LocalConfigs local, ConfigSide other, ConfigKey key)
+            throws IOException {
+        if (GrayItems.includes(key) || !local.internal().mayBePart(key)) {
+            return Optional.empty();
+        }
+        Optional<ConfigMetadata> metadata =
+                local.internal().find(key).map(ConfigChange.Version::metadata);
+        Optional<InternalConfig> found =
+                InternalConfig.of(key, metadata.orElse(ConfigMetadata.NONE));
+        if (found.isEmpty()) {
+            found = other.read(key).flatMap(one -> InternalConfig.of(key, one.metadata()));
+        }
+        return found.map(object -> new Owner(key.namespace(), object));
+    }
+
+    /** Returns the configurations of this owner in this cluster. */
+    List<Configuration> parts(LocalConfigs local) {
+        return local.internal().in(namespace).getOrDefault(object, List.of());
+    }
+}

@@ -1,0 +1,84 @@
+package dev.pharos.server.service.link.configs;
+
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.core.review.ConfigChange;
+import dev.pharos.server.service.link.configs.ConfigPlan.Step;
+import dev.pharos.server.service.link.side.ConfigSide;
+import dev.pharos.server.service.link.side.ConfigSide.Version;
+import dev.pharos.server.service.link.side.ConfigSide.Write;
+import dev.pharos.server.service.link.side.Pace;
+import dev.pharos.server.spi.PhrasedException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Collects the writes to one {@link Owner}, and makes them so that clients never miss a part. */
+final class OwnerCopy {
+    /** The longest chain of references: the list of an MCP server, a version, and its tools. */
+    private static final int DEPTH_MAX = 2;
+
+    private final LocalConfigs local;
+    private final Owner owner;
+    private final List<Write> writes = new ArrayList<>();
+    private final Map<ConfigKey, List<ConfigKey>> references = new HashMap<>();
+
+    OwnerCopy(LocalConfigs local, Owner owner) {
+        this.local = local;
+        this.owner = owner;
+    }
+
+    void add(Step step, Optional<Version> wanted, Optional<Version> current) {
+        writes.add(new Write(step.key(), wanted, step.targetMd5()));
+        wanted.or(() -> current)
+                .map(LocalConfigs::stored)
+                .ifPresent(
+                        one ->
+                                references.put(
+                                        step.key(), local.internal().listedIn(step.key(), one)));
+    }
+
+    /** Publishes files before their index, and then removes an index before its files. Blocks. */
+    void write(boolean imports, ConfigSide other, Pace pace) throws IOException {
+        requireWhole(imports);
+        writes.sort(
+                Comparator.comparing((Write one) -> one.version().isEmpty())
+                        .thenComparingInt(
+                                one ->
+                                        depth(one.key(), DEPTH_MAX)
+                                                * (one.version().isEmpty() ? -1 : 1)));
+        (imports ? local : other).writeAll(writes, pace);
+    }
+
+    private int depth(ConfigKey key, int limit) {
+        return limit == 0
+                ? 0
+                : references.getOrDefault(key, List.of()).stream()
+                        .mapToInt(listed -> 1 + depth(listed, limit - 1))
+                        .max()
+                        .orElse(0);
+    }
+
+    /** Throws if the source is damaged, or if somebody is still writing its parts. */
+    private void requireWhole(boolean imports) throws PhrasedException {
+        Map<ConfigKey, Optional<ConfigChange.Version>> changes = new HashMap<>();
+        writes.forEach(one -> changes.put(one.key(), one.version().map(LocalConfigs::stored)));
+        List<Configuration> parts = owner.parts(local);
+        Set<ConfigKey> known = imports ? local.internal().damaged(parts) : Set.of();
+        for (ConfigKey key : local.internal().damaged(parts, changes)) {
+            if (!known.contains(key)) {
+                throw new PhrasedException(
+                        new Phrase(
+                                        "{owner} needs the configuration {key}, which is missing or invalid at the source")
+                                .with("owner", owner.object().phrase())
+                                .with("key", key));
+            }
+        }
+    }
+}
