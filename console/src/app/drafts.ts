@@ -47,9 +47,10 @@ function store(name: string, value: object): void {
 function replace(next: Record<string, Draft>): void {
   drafts = next;
   // Browsers write their session storage to disk.
-  const harmless = Object.entries(next).filter(
-    ([id, { names }]) => !isSecret(names?.dataId ?? (JSON.parse(id) as string[])[2] ?? ''),
-  );
+  const harmless = Object.entries(next).filter(([id, { names }]) => {
+    const [, groupName = '', dataId = ''] = JSON.parse(id) as string[];
+    return !isSecret(names ?? { groupName, dataId });
+  });
   store(STORED, Object.fromEntries(harmless));
 }
 

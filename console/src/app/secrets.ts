@@ -1,6 +1,15 @@
 import { useSyncExternalStore } from 'react';
 
-export const isSecret = (dataId: string): boolean => dataId.startsWith('cipher-');
+export interface Names {
+  groupName: string;
+  dataId: string;
+}
+
+/** The groups of the skills and prompts named `cipher-*`, as in the server's `ConfigKey`. */
+const SECRET_GROUP = /^(skill_cipher-|(skill_|prompt__)enc\.6369706865722d)/;
+
+export const isSecret = ({ groupName, dataId }: Names): boolean =>
+  dataId.startsWith('cipher-') || SECRET_GROUP.test(groupName);
 
 /** Data ids whose contents the user has asked for, until the next page. */
 const revealed = new Set<string>();
@@ -19,5 +28,5 @@ function subscribe(listener: () => void): () => void {
   };
 }
 
-export const useIsMasked = (dataId: string): boolean =>
-  useSyncExternalStore(subscribe, () => isSecret(dataId) && !revealed.has(dataId));
+export const useIsMasked = (names: Names): boolean =>
+  useSyncExternalStore(subscribe, () => isSecret(names) && !revealed.has(names.dataId));

@@ -29,7 +29,7 @@ export function PairDifferences({ source, target, pair: { groupName, dataId } }:
   const [before, after] = data;
   return (
     <>
-      <Masked dataId={dataId}>
+      <Masked names={{ groupName, dataId }}>
         <DiffView
           before={before?.content ?? ''}
           after={after?.content ?? ''}

@@ -31,7 +31,7 @@ export const bringsContent = ({ source, target }: Pair): boolean => source !== u
  * client may have encrypted them as a whole.
  */
 export async function inspect(from: string, to: string, pairs: Pair[]) {
-  const inspected = pairs.filter((one) => bringsContent(one) && !isSecret(one.dataId));
+  const inspected = pairs.filter((one) => bringsContent(one) && !isSecret(one));
   const entries = inspected.slice(0, INSPECTED_MAX).map(async ({ groupName, dataId }) => {
     const read = (namespaceId: string) => readConfig({ namespaceId, groupName, dataId });
     const [source, target] = await Promise.all([read(from), read(to)]);

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { cloneConfigs, type ImportPolicy } from '../../api/configs';
 import type { ConfigSummary } from '../../api/types';
 import { useScope, useSession } from '../../app/session';
+import { isSecret } from '../../app/secrets';
 import { Failure } from '../../components/Failure';
 import { Masked } from '../../components/Masked';
 import { errorOf, nameProblem } from '../../components/nameRules';
@@ -44,7 +45,7 @@ export function CloneDialog({ configs, onClose }: Props) {
     ? t('Some of the configurations have the same data ID, so they need different groups.')
     : nameProblem('config', group, t);
   const idProblem =
-    only?.dataId.startsWith('cipher-') && !targets[0]?.dataId.startsWith('cipher-')
+    only && isSecret(only) && !targets.every(isSecret)
       ? t('Keep the prefix cipher-, because the content is a secret.')
       : nameProblem('config', dataId, t);
   const isOwnPlace =
@@ -83,7 +84,7 @@ export function CloneDialog({ configs, onClose }: Props) {
           {isValid && !data && !error && <Spin />}
           {data && <ImportPlan preview={previewOf(data, policy)} />}
           {only && first?.there && (
-            <Masked dataId={first.target.dataId}>
+            <Masked names={first.target}>
               <DiffView
                 before={first.there.content}
                 after={first.source.content}

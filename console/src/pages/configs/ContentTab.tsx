@@ -231,7 +231,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
           <Input id="description" value={shown.desc} onChange={({ target }) => change({ desc: target.value })} />
         </Form.Item>
       </Form>
-      <Masked dataId={place.dataId}>
+      <Masked names={place}>
         <CodeEditor
           value={shown.content}
           format={shown.type}
@@ -271,7 +271,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
           title={t('Two people changed this configuration')}
           onCancel={() => setMerging(false)}
         >
-          <Masked dataId={place.dataId}>
+          <Masked names={place}>
             <ConflictView base={base.content} theirs={stored.content} ours={shown.content} onMerged={merge} />
           </Masked>
         </Dialog>

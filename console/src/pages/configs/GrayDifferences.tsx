@@ -1,5 +1,6 @@
 import { Alert } from 'antd';
 import type { ConfigDetail, GrayRelease } from '../../api/types';
+import type { Names } from '../../app/secrets';
 import { Masked } from '../../components/Masked';
 import { clock } from '../../components/time';
 import { DiffView } from '../../editor/DiffView';
@@ -10,14 +11,14 @@ export const isOvertaken = (current: ConfigDetail | null, release: GrayRelease):
   current !== null && current.modifyTime > release.modifyTime && current.md5 !== release.md5;
 
 interface Props {
-  dataId: string;
+  names: Names;
   current: ConfigDetail | null;
   release: GrayRelease;
   undoes?: boolean;
 }
 
 /** Compares a gray release with the content of all others. */
-export function GrayDifferences({ dataId, current, release, undoes = isOvertaken(current, release) }: Props) {
+export function GrayDifferences({ names, current, release, undoes = isOvertaken(current, release) }: Props) {
   const { t } = useTranslation();
   return (
     <>
@@ -32,7 +33,7 @@ export function GrayDifferences({ dataId, current, release, undoes = isOvertaken
           )}
         />
       )}
-      <Masked dataId={dataId}>
+      <Masked names={names}>
         <DiffView
           before={current?.content ?? ''}
           after={release.content}

@@ -120,7 +120,7 @@ function Release({ place, current, release }: Props & { release: GrayRelease }) 
       {hasSteps && isReviewed && !isAdmin && (
         <div className="card-body muted">{t('In a protected namespace, only an administrator can end it here.')}</div>
       )}
-      <GrayDifferences dataId={place.dataId} current={current} release={release} />
+      <GrayDifferences names={place} current={current} release={release} />
       {dialog === 'widen' && (
         <GrayDialog
           places={[place]}

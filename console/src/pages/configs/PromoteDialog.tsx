@@ -73,7 +73,7 @@ export function PromoteDialog({ place, current, release: latest, onClose }: Prop
           ? t('It replaces the content of all others, and this gray release ends.')
           : t('It replaces the content of all others. The gray release for the tag stays.')}
       </p>
-      <GrayDifferences dataId={place.dataId} current={current} release={release} undoes={undoes} />
+      <GrayDifferences names={place} current={current} release={release} undoes={undoes} />
       <AppsAffectedByChange place={place} />
       <RequestChoice proposal={proposal} now="Publish now" />
     </Dialog>

@@ -111,7 +111,7 @@ export function PublishDialog({ place, before, after, grays, isGray, onPublish, 
           })}
         />
       )}
-      <Masked dataId={place.dataId}>
+      <Masked names={place}>
         <DiffView
           before={before?.content ?? ''}
           after={content}

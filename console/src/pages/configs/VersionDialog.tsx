@@ -96,7 +96,7 @@ export function VersionDialog({ place, current, grays, version, onClose }: Props
       {former.isError && <Failure error={former.error} retry={() => void former.refetch()} />}
       {restored && (
         <>
-          <Masked dataId={place.dataId}>
+          <Masked names={place}>
             <DiffView
               before={now?.content ?? ''}
               after={restored.content}

@@ -91,7 +91,7 @@ export function ChangeCard({ request, change, onEdit }: Props) {
       {before?.md5 === after?.md5 ? (
         <div className="card-body muted">{t('The content stays as it is.')}</div>
       ) : (
-        <Masked dataId={dataId}>
+        <Masked names={{ groupName, dataId }}>
           <DiffView
             before={before?.content ?? ''}
             after={after?.content ?? ''}

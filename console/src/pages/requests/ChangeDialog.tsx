@@ -117,12 +117,12 @@ export function ChangeDialog({ request, change, onClose }: Props) {
           {outdated && <ChangedSince change={change} current={current} />}
           {outdated && after && <h2>{needsJoin ? t('Join it with your change') : t('What you propose now')}</h2>}
           {needsJoin && (
-            <Masked dataId={dataId}>
+            <Masked names={{ groupName, dataId }}>
               <ConflictView base={base.content} theirs={now.content} ours={content} onMerged={type} />
             </Masked>
           )}
           {after && !needsJoin && (
-            <Masked dataId={dataId}>
+            <Masked names={{ groupName, dataId }}>
               <CodeEditor
                 value={content}
                 format={after.type}
@@ -159,7 +159,7 @@ function ChangedSince({ change, current }: { change: Change; current: ConfigDeta
         </span>
       </h2>
       {before?.md5 !== current.md5 && (
-        <Masked dataId={change.dataId}>
+        <Masked names={change}>
           <DiffView
             before={before?.content ?? ''}
             after={current.content}

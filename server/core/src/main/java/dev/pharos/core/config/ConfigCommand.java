@@ -162,7 +162,7 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
         }
 
         private FeatureLevel level() {
-            if (key.isOfCipherAsset()) {
+            if (key.isCipherByGroup() && content.isEncryptedByNode()) {
                 return FeatureLevel.CIPHER_ASSETS;
             }
             if (expected.flatMap(Expected::metadataDigest).isPresent()) {
@@ -290,7 +290,7 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
      */
     record ReplaceContents(Replacements replacements, long atMillis) implements ConfigCommand {
         private FeatureLevel level() {
-            return replacements.keys().stream().anyMatch(ConfigKey::isOfCipherAsset)
+            return replacements.keys().stream().anyMatch(ConfigKey::isCipherByGroup)
                     ? FeatureLevel.CIPHER_ASSETS
                     : FeatureLevel.ENCRYPTION;
         }

@@ -23,6 +23,9 @@ import java.util.List;
  */
 public record ConfigContent(
         String text, String md5, String type, String encryptedKey, long bytes, boolean isReadable) {
+    /** The beginning of each text that a node has encrypted. */
+    public static final String ENCRYPTED = "pharos-aes-gcm:";
+
     /** The md5 that clients send for a configuration that they do not have. */
     public static final String NO_MD5 = "";
 
@@ -51,6 +54,10 @@ public record ConfigContent(
     @Override
     public String text() {
         return requireReadable().text;
+    }
+
+    public boolean isEncryptedByNode() {
+        return text.startsWith(ENCRYPTED);
     }
 
     /** Returns this content. Throws an {@code Unavailable} fault if this node cannot decrypt it. */

@@ -55,14 +55,17 @@ public record ConfigKey(Namespace namespace, String group, String dataId)
      * data id marks a secret.
      */
     public boolean isCipher() {
-        return dataId.startsWith(CIPHER) || isOfCipherAsset();
+        return dataId.startsWith(CIPHER) || isCipherByGroup();
     }
 
-    /** Returns whether the group belongs to a skill or a prompt named {@code cipher-*}. */
-    public boolean isOfCipherAsset() {
+    /**
+     * Returns whether only the group marks the content as secret. Release 0.5.0 does not decrypt
+     * such a content.
+     */
+    public boolean isCipherByGroup() {
         for (int i = 0; i < CIPHER_GROUPS.size(); i++) {
             if (group.startsWith(CIPHER_GROUPS.get(i))) {
-                return true;
+                return !dataId.startsWith(CIPHER);
             }
         }
         return false;

@@ -15,6 +15,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest.Proposal;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A command that modifies a change request, or the protection or syntax check of a namespace.
@@ -49,7 +50,19 @@ public sealed interface ReviewCommand extends Command<Outcome> {
     }
 
     private Declaration ofProposal(Proposal proposal, Audit audit) {
-        return new Declaration(REVIEW, new Right.WriteAll(proposal.keys()), audit, this::line);
+        boolean hasEncryptedAsset =
+                proposal.changes().stream()
+                        .filter(change -> change.key().isCipherByGroup())
+                        .flatMap(
+                                change ->
+                                        Stream.concat(
+                                                change.before().stream(), change.after().stream()))
+                        .anyMatch(version -> version.content().isEncryptedByNode());
+        return new Declaration(
+                hasEncryptedAsset ? FeatureLevel.CIPHER_ASSETS : REVIEW,
+                new Right.WriteAll(proposal.keys()),
+                audit,
+                this::line);
     }
 
     private Declaration ofRequest(FeatureLevel level, Audit audit) {

@@ -27,7 +27,8 @@ final class NodeBuffers {
     private static final int LINGERING_CHECKS = 10;
 
     /**
-     * Data and buffers together may use this share of the heap. Their own limits add up to more.
+     * Data and buffers together may use this share of the heap. The sum of their separate limits is
+     * higher.
      */
     private static final int HEAP_PERCENT = 85;
 

@@ -60,6 +60,7 @@ final class PromptEndpointsTest {
         node.publish(group, dataId, stored.replace("Hello", "Welcome"));
         assertThat(node.answer("GET", poll, "")).contains("Welcome");
         change("PUT", "/label", "label=stable&version=1.0.0");
+        change("POST", "", "version=2.0.0&template=Other");
         assertThat(node.answer("GET", poll + "&label=stable", "")).contains("Welcome");
     }
 

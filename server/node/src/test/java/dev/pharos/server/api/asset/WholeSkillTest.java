@@ -151,9 +151,10 @@ final class WholeSkillTest {
                                         .contains("ai-entry-damaged"));
     }
 
-    @Test
-    void removesASkillWhoseIndexDoesNotParse() {
-        node.publish("skill_pdf", "skill_index.json", "{");
+    @ParameterizedTest
+    @ValueSource(strings = {"{", "{\"versions\":{\"1\":[null]}}"})
+    void removesASkillWhoseIndexDoesNotParse(String index) {
+        node.publish("skill_pdf", "skill_index.json", index);
         assertThat(node.answer("DELETE", SKILLS + "?skillName=pdf", "")).startsWith("200 ");
         assertThat(node.answer("GET", CONFIGS + "/list", "")).contains("\"totalCount\":0");
     }

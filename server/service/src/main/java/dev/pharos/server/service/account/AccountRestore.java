@@ -43,10 +43,7 @@ public final class AccountRestore {
         tables.commit();
     }
 
-    /**
-     * Logs each change that would turn the accounts of the database into the accounts that a
-     * restore has dropped.
-     */
+    /** Logs the changes that would bring back the accounts from before the restore. */
     static void logLost(AccessView dropped, NacosAccounts.Accounts found) {
         Map<AccountItem, String> there = AccountItem.of(found.users(), found.permissions());
         Map<AccountItem, String> former =

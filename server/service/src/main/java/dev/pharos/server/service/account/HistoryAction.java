@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param rows the rows, newest first
  */
 record HistoryAction(List<HistoryRow> rows) {
-    /** The rows of one action can differ by this time, because a database stores whole seconds. */
+    /** The largest gap between the timestamps of one action. A database stores whole seconds. */
     private static final long GAP_MAX_MILLIS = 1_000;
 
     private record Subject(Namespace namespace, InternalConfig owner) {}
@@ -61,6 +61,7 @@ record HistoryAction(List<HistoryRow> rows) {
         for (HistoryRow row : rows) {
             if (actions.isEmpty()
                     || changed.contains(row.key())
+                    || endsAnEarlierAction(row, actions.getLast().getLast())
                     || !areClose(row, actions.getLast().getLast())) {
                 actions.add(new ArrayList<>());
                 changed.clear();
@@ -75,6 +76,18 @@ record HistoryAction(List<HistoryRow> rows) {
         return one.changed().author().equals(other.changed().author())
                 && Math.abs(one.changed().atMillis() - other.changed().atMillis())
                         <= GAP_MAX_MILLIS;
+    }
+
+    /**
+     * An action removes files last. So another kind of row after a removed file begins a new
+     * action.
+     */
+    private static boolean endsAnEarlierAction(HistoryRow row, HistoryRow next) {
+        return isRemovedFile(row) && !isRemovedFile(next);
+    }
+
+    private static boolean isRemovedFile(HistoryRow row) {
+        return row.operation() == HistoryRow.Operation.DELETE && AssetName.isFile(row.key());
     }
 
     private static Optional<InternalConfig> owner(HistoryRow row) {

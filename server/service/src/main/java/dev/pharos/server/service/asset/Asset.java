@@ -83,6 +83,10 @@ public record Asset(Details details, Map<String, String> labels, List<Version> v
             String commitMsg,
             long updateTime,
             List<String> files) {
+        public Version {
+            files = List.copyOf(files);
+        }
+
         Version with(Status other, List<String> paths) {
             return new Version(version, other, author, commitMsg, updateTime, paths);
         }

@@ -67,7 +67,7 @@ public record AssetLayout(AssetFormat format) implements Layout {
             String number,
             List<String> paths,
             Function<ConfigKey, Optional<Version>> others) {
-        // A prompt without a state may consist of the copy of its latest version alone.
+        // A prompt without a state may have only NAME.json, so its version file is optional.
         boolean needsAll =
                 name.kind() == AssetName.Kind.PROMPT
                         ? others.apply(name.state()).isPresent()
@@ -82,7 +82,9 @@ public record AssetLayout(AssetFormat format) implements Layout {
     public String copied(ConfigKey destination, String text, Optional<Version> replaced) {
         if (!AssetName.isPart(destination)
                 || AssetName.isFile(destination)
-                || replaced.flatMap(one -> publicState(one.content().text())).isPresent()) {
+                || replaced.filter(one -> one.content().isReadable())
+                        .flatMap(one -> publicState(one.content().text()))
+                        .isPresent()) {
             return text;
         }
         return publicState(text)

@@ -164,10 +164,7 @@ public final class AssetService {
 
     private Prompt readPrompt(Caller caller, AssetName name, Selector selector) {
         if (selector.equals(Selector.LATEST)) {
-            Prompt latest =
-                    store.read(caller, name.published(), Prompt.class)
-                            .orElseThrow(() -> missing(name, selector));
-            return store.prompt(caller, name, latest.version());
+            return store.latestPrompt(caller, name).orElseThrow(() -> missing(name, selector));
         }
         Version version =
                 findOnline(caller, name, selector).orElseThrow(() -> missing(name, selector));

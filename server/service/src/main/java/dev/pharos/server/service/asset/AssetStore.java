@@ -51,6 +51,7 @@ record AssetStore(VersionStore store, AssetFormat format) {
         Index {
             labels = new TreeMap<>(Map.copyOf(labels));
             versions = new TreeMap<>(Map.copyOf(versions));
+            versions.replaceAll((_, paths) -> List.copyOf(paths));
         }
     }
 
@@ -181,6 +182,12 @@ record AssetStore(VersionStore store, AssetFormat format) {
 
         Optional<String> published = published(caller, name, after, drafted);
         if (!published.equals(before.published().text())) {
+            if (name.kind() == Kind.PROMPT) {
+                before.asset()
+                        .latest()
+                        .flatMap(former -> savedEdit(caller, name, former))
+                        .ifPresent(edits::add);
+            }
             edits.add(replace(before.published(), name, published));
         }
         Optional<String> state =
@@ -200,8 +207,8 @@ record AssetStore(VersionStore store, AssetFormat format) {
      */
     List<ConfigEdit> removal(Caller caller, AssetName name, List<Configuration> owned) {
         List<ConfigKey> indexes = List.of(name.published(), name.state());
-        // The owned configurations lack the files that the caller cannot read, or whose group Nacos
-        // has hashed.
+        // Also removes the files that the indexes list. The argument "owned" omits unreadable
+        // files, and groups that Nacos has hashed.
         InternalConfigs internal = store.configs().internal();
         Stream<ConfigKey> listed =
                 indexes.stream()
@@ -304,30 +311,61 @@ record AssetStore(VersionStore store, AssetFormat format) {
                 .summed(format);
     }
 
-    /**
-     * Finds a version of a prompt. The latest version is stored twice, and a tool may edit either
-     * copy. The copy that was changed last wins.
-     */
+    /** Returns the latest version of a prompt, with the md5 of its current fields. */
+    Optional<Prompt> latestPrompt(Caller caller, AssetName name) {
+        Document latest = store.read(caller, name.published());
+        return parse(latest, Prompt.class)
+                .map(
+                        copy ->
+                                editedFile(name, require(latest), copy)
+                                        .flatMap(file -> parse(file, Prompt.class))
+                                        .orElse(copy)
+                                        .summed(format));
+    }
+
     private Document promptDocument(Caller caller, AssetName name, String version) {
         Document latest = store.read(caller, name.published());
-        ConfigKey key = name.file(version, Prompt.FILE);
-        Optional<Prompt> copy =
-                parse(latest, Prompt.class).filter(one -> one.version().equals(version));
-        if (copy.isEmpty()) {
-            return store.read(caller, key);
-        }
-        // The permission to read the copy is enough for the latest version.
-        Document file = new Document(key, store.configs().internal().stored().formal(key));
-        long newerByMillis =
-                file.config()
-                        .map(
-                                one ->
-                                        one.modified().atMillis()
-                                                - require(latest).modified().atMillis())
-                        .orElse(-1L);
-        // A database stores whole seconds. If the times are equal, a wrong md5 shows an edit.
-        boolean isCopyEdited = !copy.get().summed(format).equals(copy.get());
-        return newerByMillis > 0 || (newerByMillis == 0 && !isCopyEdited) ? file : latest;
+        return parse(latest, Prompt.class)
+                .filter(copy -> copy.version().equals(version))
+                .map(copy -> editedFile(name, require(latest), copy).orElse(latest))
+                .orElseGet(() -> store.read(caller, name.file(version, Prompt.FILE)));
+    }
+
+    /**
+     * Returns the file of the latest version, if it has a valid edit that NAME.json lacks. The
+     * latest version is stored in both places, and a tool may edit either place. A caller who may
+     * read NAME.json needs no permission for the file.
+     */
+    private Optional<Document> editedFile(AssetName name, Configuration latest, Prompt copy) {
+        return store.configs()
+                .internal()
+                .stored()
+                .formal(name.file(copy.version(), Prompt.FILE))
+                .filter(file -> !file.content().md5().equals(latest.content().md5()))
+                .filter(file -> isNewer(file, latest, copy))
+                .filter(file -> format.read(file.content().text(), Prompt.class).isPresent())
+                .map(file -> new Document(file.key(), Optional.of(file)));
+    }
+
+    /**
+     * A database stores whole seconds. If the times are equal, an outdated md5 shows that the copy
+     * was edited.
+     */
+    private boolean isNewer(Configuration file, Configuration latest, Prompt copy) {
+        long newerByMillis = file.modified().atMillis() - latest.modified().atMillis();
+        return newerByMillis > 0 || (newerByMillis == 0 && copy.summed(format).equals(copy));
+    }
+
+    /**
+     * Copies an edit of NAME.json to the file of its version, before another version replaces
+     * NAME.json.
+     */
+    private Optional<ConfigEdit> savedEdit(Caller caller, AssetName name, String version) {
+        Document file = store.read(caller, name.file(version, Prompt.FILE));
+        return promptDocument(caller, name, version)
+                .text()
+                .filter(text -> !file.text().equals(Optional.of(text)))
+                .map(text -> file.put(text, "text", name.name(), List.of(COMPLETE_TAG)));
     }
 
     <T> Optional<T> read(Caller caller, ConfigKey key, Class<T> type) {

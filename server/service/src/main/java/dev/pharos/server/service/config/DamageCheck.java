@@ -19,7 +19,7 @@ import java.util.TreeSet;
 public final class DamageCheck {
     private static final Phrase PLACE = new Phrase("configurations");
 
-    /** A scan reads all configurations, so only one of this many calls scans. */
+    /** A scan reads all configurations, so it runs only on every tenth call. */
     private static final int CALLS_PER_SCAN = 10;
 
     private final InternalConfigs internal;

@@ -2,6 +2,7 @@ package dev.pharos.server.service.encryption;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.files.Hmac;
 import java.nio.ByteBuffer;
@@ -25,7 +26,7 @@ import javax.crypto.spec.SecretKeySpec;
 final class ContentKey {
     static final int BYTES = 32;
 
-    private static final String PREFIX = "pharos-aes-gcm:";
+    private static final String PREFIX = ConfigContent.ENCRYPTED;
     private static final int ID_BYTES = 4;
     private static final int HEADER_LENGTH = PREFIX.length() + 2 * ID_BYTES + 1;
     private static final int NONCE_BYTES = 12;

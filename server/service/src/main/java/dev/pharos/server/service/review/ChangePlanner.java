@@ -15,6 +15,7 @@ import dev.pharos.server.service.config.edit.ConfigTypes;
 import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.edit.ProposedEdit;
 import dev.pharos.server.spi.Caller;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -102,10 +103,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                                 + " versions)"),
                 bytes,
                 BYTES_MAX);
-        rules.internal()
-                .requireWhole(
-                        changes.values().stream()
-                                .collect(Collectors.toMap(ConfigChange::key, ConfigChange::after)));
+        requireWhole(changes.values());
         return List.copyOf(changes.values());
     }
 
@@ -115,6 +113,14 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                 .filter(change -> !current(caller, change.key()).equals(change.before()))
                 .map(ConfigChange::key)
                 .toList();
+    }
+
+    /** Refuses changes that would damage a skill, a prompt, an MCP server or an agent. */
+    void requireWhole(Collection<ConfigChange> changes) {
+        rules.internal()
+                .requireWhole(
+                        changes.stream()
+                                .collect(Collectors.toMap(ConfigChange::key, ConfigChange::after)));
     }
 
     /**

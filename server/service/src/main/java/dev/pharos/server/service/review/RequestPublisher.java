@@ -101,6 +101,7 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ApprovedCha
                             .with("keys", ConfigKey.briefPhrase(outdated))
                             .with("hint", request.reverts() == 0 ? hint : ""));
         }
+        planner.requireWhole(request.proposal().changes());
     }
 
     private ReviewOutcome awaitTurn(Caller caller, ReviewCommand begin) {

@@ -56,10 +56,12 @@ public final class ConfigLog {
     private static final int TRIM_SLACK = 16;
 
     /**
-     * Files of skills and prompts are refused above this usage, so that ordinary configurations
-     * always have room.
+     * Skills and prompts cannot grow above this usage, so that they leave room for ordinary
+     * configurations.
      */
     private static final int ASSETS_MAX_PERCENT = 75;
+
+    private static final int SMALL_GROWTH_BYTES = 1 << 10;
 
     private final NodeRuntime runtime;
     private final CommandLog log;
@@ -140,7 +142,7 @@ public final class ConfigLog {
                 () ->
                         OutcomeStages.of(log.append(command, deadline))
                                 .whenComplete((_, _) -> trim());
-        return writesAssetFile(command)
+        return growsAssets(command)
                 ? gauge.admit(
                         command.bytes(),
                         replaced,
@@ -150,22 +152,30 @@ public final class ConfigLog {
                 : gauge.admit(command.bytes(), replaced, appending);
     }
 
-    private static boolean writesAssetFile(ConfigCommand command) {
-        return command instanceof ChangeSet set
-                ? set.steps().stream().anyMatch(ConfigLog::writesAssetFile)
-                : command instanceof Publish publish && AssetName.isFile(publish.key());
+    /**
+     * Ignores a small growth of an index or a state, so that a version can still be taken offline.
+     */
+    private boolean growsAssets(ConfigCommand command) {
+        if (command instanceof ChangeSet set) {
+            return set.steps().stream().anyMatch(this::growsAssets);
+        }
+        return command instanceof Publish publish
+                && AssetName.isPart(publish.key())
+                && (AssetName.isFile(publish.key())
+                        || publish.bytes() - replacedBytes(publish) > SMALL_GROWTH_BYTES);
     }
 
+    /** The fault is not {@code Unavailable}, which would stop the rest of an import. */
     private Fault noRoomForAssets(long more) {
-        return new Fault.Unavailable(
+        return new Fault.FailedPrecondition(
+                new Phrase("memory"),
+                limits.key(),
                 new Phrase(
-                                "no memory for {more} more of skills and prompts, because {used} of {limit} are in use ({key}), and the last {percent} % are reserved for other configurations")
+                                "cannot store another {more} of skills and prompts. {used} of {limit} are in use, and the last {percent} % are reserved for other configurations. Delete old versions, or give the node a larger heap")
                         .with("more", MemoryGauge.format(more))
                         .with("used", MemoryGauge.format(gauge.used()))
                         .with("limit", MemoryGauge.format(gauge.limit()))
-                        .with("key", limits.key())
-                        .with("percent", 100 - ASSETS_MAX_PERCENT),
-                new Phrase("delete old versions, or give the node a larger heap"));
+                        .with("percent", 100 - ASSETS_MAX_PERCENT));
     }
 
     /** Logs that a requested command is postponed, with the reason. */

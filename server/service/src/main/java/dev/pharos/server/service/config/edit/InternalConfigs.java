@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Knows which configurations together store a skill, a prompt, an MCP server or an agent. Such an
@@ -47,7 +48,7 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
         return layouts.stream().anyMatch(layout -> layout.mayStore(key));
     }
 
-    /** Returns the parts that a selection lacks to contain each of its owners whole. */
+    /** Returns the unselected parts of each owner that has a selected part. */
     public List<Configuration> lacking(List<Configuration> selection) {
         Map<Namespace, Map<InternalConfig, List<Configuration>>> unselected = new HashMap<>();
         Map<ConfigKey, Configuration> lacking = new TreeMap<>();
@@ -81,7 +82,7 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
         return copy;
     }
 
-    /** Returns the parts that a version of a part lists. */
+    /** Returns the keys that this content refers to. */
     public List<ConfigKey> listedIn(ConfigKey key, Version version) {
         return references(key, version, this::find).orElse(List.of()).stream()
                 .map(Reference::key)
@@ -162,8 +163,8 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
             Map<ConfigKey, Optional<Version>> changes) {
         Set<ConfigKey> damaged = damaged(parts, changes);
         damaged.removeAll(damaged(parts));
-        // No part lists an index, so the references do not show that an index is removed without
-        // its versions.
+        // Refuses to remove an index while other parts remain. The check above misses this, because
+        // nothing refers to an index.
         if (changes.values().stream().allMatch(Optional::isEmpty)
                 && !parts.stream().map(Configuration::key).allMatch(changes::containsKey)) {
             parts.stream()
@@ -192,13 +193,25 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
         }
         List<Reference> all = new ArrayList<>();
         for (Layout layout : layouts) {
-            Optional<List<Reference>> found = layout.references(key, version, others);
+            Optional<List<Reference>> found = parsed(() -> layout.references(key, version, others));
             if (found.isEmpty()) {
                 return found;
             }
             all.addAll(found.get());
         }
         return Optional.of(all);
+    }
+
+    /**
+     * Counts every failure as a content that does not parse. Anybody may store any content, and an
+     * exception in a periodic check would end the node.
+     */
+    private static <T> Optional<T> parsed(Supplier<Optional<T>> parse) {
+        try {
+            return parse.get();
+        } catch (RuntimeException _) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the stored main version of a configuration. */

@@ -128,8 +128,7 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
     }
 
     /**
-     * Stores configurations in the given order, and returns a report that lists the errors. Blocks
-     * the caller.
+     * Stores configurations, and returns a report that lists the errors. Blocks the caller.
      *
      * <p>Throws a {@code FaultException} instead if the whole import fails before anything is
      * stored, for example because the node accepts no writes or the caller has no permission.

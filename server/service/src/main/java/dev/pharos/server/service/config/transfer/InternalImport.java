@@ -41,7 +41,7 @@ record InternalImport(EditRules rules) {
     }
 
     /**
-     * Returns the steps without any write to an owner that cannot be imported whole.
+     * Leaves out all writes of each owner that cannot be imported completely.
      *
      * @param edits the edit of each entry, in the order of the steps
      * @param preview checks the permissions and the limits of an edit
