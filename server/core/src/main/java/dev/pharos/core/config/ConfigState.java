@@ -23,12 +23,13 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The state of all configurations, their history and the namespaces. A state machine with a single
@@ -47,7 +48,7 @@ public final class ConfigState {
     private final SizedMap<Namespace, NamespaceDefinition> namespaces =
             new SizedMap<>(total, (_, definition) -> definition.bytes());
     private final ConfigHistory configHistory = new ConfigHistory();
-    private final TreeSet<ConfigKey> changed = new TreeSet<>();
+    private final SequencedSet<ConfigKey> changed = new LinkedHashSet<>();
     private SortedMap<Capacity.Scope, Capacity> capacities = Collections.emptySortedMap();
     private long revision;
     private long lastId;
@@ -190,10 +191,13 @@ public final class ConfigState {
 
     /** Marks a configuration as changed, so that {@link #drainChanged} returns it. */
     public void markChanged(ConfigKey key) {
-        changed.add(key);
+        changed.addLast(key);
     }
 
-    /** Returns the configurations that changed since the last call. */
+    /**
+     * Returns the configurations that changed since the last call, in the order of their last
+     * writes. Readers see the changes in this order, so a writer can put files before their index.
+     */
     public List<ConfigKey> drainChanged() {
         List<ConfigKey> keys = List.copyOf(changed);
         changed.clear();
@@ -453,7 +457,7 @@ public final class ConfigState {
     }
 
     private void set(ConfigKey key, Optional<Configuration> formal, List<GrayRelease> grays) {
-        changed.add(key);
+        changed.addLast(key);
         if (formal.isEmpty() && grays.isEmpty()) {
             views.remove(key);
         } else {
