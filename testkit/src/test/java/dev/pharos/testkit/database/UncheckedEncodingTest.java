@@ -70,7 +70,9 @@ final class UncheckedEncodingTest {
                                                 .anyMatch(
                                                         one ->
                                                                 one.contains(
-                                                                        "nid=2 of the table his_config_info")));
+                                                                        "nid=2 of the"
+                                                                                + " table"
+                                                                                + " his_config_info")));
                 server.run("nacos", "UPDATE his_config_info SET src_user = ''");
                 server.run("nacos", "UPDATE config_info SET content = 'fixed' WHERE id = 2");
                 server.run("nacos", "DELETE FROM config_info WHERE id BETWEEN 3 AND 6");

@@ -91,7 +91,8 @@ final class LinkSkillsTest {
                 "toolSpecification",
                 json("{'tools':[{'name':'t%s'}]}", version));
         String card =
-                "{'name':'guide','version':'%s','protocolVersion':'0.3','preferredTransport':'JSONRPC','url':'http://127.0.0.1:1'}";
+                "{'name':'guide','version':'%s','protocolVersion':'0.3',"
+                        + "'preferredTransport':'JSONRPC','url':'http://127.0.0.1:1'}";
         ask(site, "POST", "/v3/admin/ai/a2a", "agentCard", json(card, version));
     }
 
@@ -131,7 +132,8 @@ final class LinkSkillsTest {
             throws Exception {
         var body = new ByteArrayOutputStream();
         body.writeBytes(
-                "--boundary\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.zip\"\r\n\r\n"
+                ("--boundary\r\nContent-Disposition: form-data; name=\"file\";"
+                                + " filename=\"a.zip\"\r\n\r\n")
                         .getBytes(UTF_8));
         try (var zip = new ZipOutputStream(body)) {
             for (int i = -1; i < files; i++) {

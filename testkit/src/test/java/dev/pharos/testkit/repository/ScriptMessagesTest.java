@@ -79,7 +79,8 @@ final class ScriptMessagesTest {
     @Test
     void readsACatalogueAsGettextDoes(@TempDir Path folder) throws IOException {
         String catalogue =
-                "\ufeffmsgid 'a'\nmsgstr 'A' \n#, fuzzy\nmsgid 'b'\nmsgstr 'B'\n\nmsgid 'c'\nmsgstr 'C'\n";
+                "\ufeffmsgid 'a'\nmsgstr 'A' \n#, fuzzy\nmsgid 'b'\nmsgstr"
+                        + " 'B'\n\nmsgid 'c'\nmsgstr 'C'\n";
         Files.writeString(
                 Files.createDirectory(folder.resolve("translations")).resolve("de.po"),
                 catalogue.replace('\'', '"').replace("\n", "\r\n"));

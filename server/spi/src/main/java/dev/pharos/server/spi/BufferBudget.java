@@ -108,7 +108,8 @@ public final class BufferBudget {
     public Phrase reachedLimit() {
         if (isRefusedByHeap) {
             return new Phrase(
-                            "it has no memory for more {contents}, because data and buffers together fill the heap (set by {key})")
+                            "it has no memory for more {contents}, because data and"
+                                    + " buffers together fill the heap (set by {key})")
                     .with("contents", contents)
                     .with("key", HEAP_KEY);
         }

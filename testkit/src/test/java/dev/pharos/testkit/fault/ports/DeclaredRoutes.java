@@ -46,13 +46,17 @@ record DeclaredRoutes(TestHttp http, String address) {
                 "/v3/admin/ai/mcp",
                 Forms.TYPE,
                 json(
-                        "serverSpecification={'name':'large','version':'0.0.1'}&toolSpecification={'tools':[{'name':'t','description':'%s'}]}",
+                        "serverSpecification={'name':'large','version':'0.0.1'}"
+                                + "&toolSpecification={'tools':[{'name':'t',"
+                                + "'description':'%s'}]}",
                         text));
         post(
                 "/v3/admin/ai/a2a",
                 Forms.TYPE,
                 json(
-                        "agentCard={'name':'large','version':'0.0.1','url':'http://127.0.0.1','preferredTransport':'JSONRPC','protocolVersion':'0.3.0','documentationUrl':'%s'}",
+                        "agentCard={'name':'large','version':'0.0.1',"
+                                + "'url':'http://127.0.0.1','preferredTransport':'JSONRPC',"
+                                + "'protocolVersion':'0.3.0','documentationUrl':'%s'}",
                         text));
         var zip =
                 Forms.upload(
@@ -125,7 +129,8 @@ record DeclaredRoutes(TestHttp http, String address) {
                 Json.parse(
                                 http.send(
                                                 request(
-                                                        "/v1/cs/history?search=accurate&group=g&dataId=large"))
+                                                        "/v1/cs/history?search=accurate"
+                                                                + "&group=g&dataId=large"))
                                         .body())
                         .objects("pageItems")
                         .get(1)

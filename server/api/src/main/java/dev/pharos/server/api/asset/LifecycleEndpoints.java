@@ -110,7 +110,8 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
                     "version",
                     request.get(VERSION).get(),
                     new Phrase(
-                            "no version, because this request removes all versions; to remove one version, add /version to the path"));
+                            "no version, because this request removes all versions;"
+                                    + " to remove one version, add /version to the path"));
         }
         assets.remove(request.caller(), request.get(name));
         return Results.ok();

@@ -30,7 +30,8 @@ public final class BuildLimit {
             throw new FaultException(
                     BufferBudget.overload(
                             new Phrase(
-                                    "earlier requests of the same kind are still loading their contents")));
+                                    "earlier requests of the same kind are still"
+                                            + " loading their contents")));
         }
         try {
             return response.get();

@@ -263,7 +263,8 @@ public final class ConfigTransfers {
                     new Phrase("configuration"),
                     source.key(),
                     new Phrase(
-                                    "the renamed copy would be a part of {owner}. Keep the name, or {remedy}")
+                                    "the renamed copy would be a part of {owner}."
+                                            + " Keep the name, or {remedy}")
                             .with("owner", owner.get().phrase())
                             .with("remedy", owner.get().remedy()));
         }

@@ -107,7 +107,8 @@ public final class RestoreCli implements Callable<Integer> {
                         new Phrase(
                                 "the users, roles and permissions of the backup were not restored."
                                         + " At its next start, the node reads the accounts from the"
-                                        + " database instead. Its log then lists each account that differs from the former state"));
+                                        + " database instead. Its log then lists each account"
+                                        + " that differs from the former state"));
             } else if (keepsDatabase) {
                 format.note(
                         new Phrase(
@@ -175,7 +176,9 @@ public final class RestoreCli implements Callable<Integer> {
             // A damaged folder is a common reason for a restore, so it must not stop the restore.
             format.note(
                     new Phrase(
-                                    "the accounts in the previous data cannot be read, so the node will compare the database with the backup: {reason}")
+                                    "the accounts in the previous data cannot be"
+                                            + " read, so the node will compare the database"
+                                            + " with the backup: {reason}")
                             .with("reason", Phrase.messageOf(damaged)));
             return Optional.empty();
         }

@@ -164,7 +164,8 @@ public final class ConfigCli {
                     hidden.values().stream().distinct().map(InternalConfig::phrase).toList();
             command.note(
                     new Phrase(
-                                    "the namespace also contains: {list} (--group or --json lists their configurations)")
+                                    "the namespace also contains: {list} (--group or"
+                                            + " --json lists their configurations)")
                             .with("list", Phrase.list(owners)));
         }
         grayOnly.forEach(one -> explainGrayOnly(command, one));

@@ -144,7 +144,8 @@ final class NacosRulesTest {
                     "{'type':'registerInstance','serviceName':'kept','instance':" + instance + "}");
             ok(
                     "PATCH",
-                    "/v1/ns/instance?serviceName=kept&ip=127.0.0.1&port=80&clusterName=zone_a&weight=2");
+                    "/v1/ns/instance?serviceName=kept&ip=127.0.0.1&port=80"
+                            + "&clusterName=zone_a&weight=2");
         }
     }
 

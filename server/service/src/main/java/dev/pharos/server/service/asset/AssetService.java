@@ -302,7 +302,8 @@ public final class AssetService {
                     "name",
                     name.name(),
                     new Phrase(
-                            "a shorter name; with the prefix cipher-, the name and the version may have 55 bytes together"));
+                            "a shorter name; with the prefix cipher-, the name and"
+                                    + " the version may have 55 bytes together"));
         }
     }
 

@@ -571,7 +571,8 @@ public enum FindingKind {
             CLUSTER,
             "{name} is damaged, because its configuration {key} is missing or invalid.\n"
                     + "Damaged skills, prompts, MCP servers and agents: {count}",
-            "roll that configuration back in its history. Or delete the damaged version on the console's page AI registry"),
+            "roll that configuration back in its history. Or delete the damaged"
+                    + " version on the console's page AI registry"),
     CIPHER_IN_CLEAR(
             WARNING,
             CLUSTER,
@@ -677,9 +678,11 @@ public enum FindingKind {
     VERSION_UNREADABLE(
             WARNING,
             CLUSTER,
-            "the row {row} of the table {place} is not valid UTF-8, so the history does not show that version.\n"
+            "the row {row} of the table {place} is not valid UTF-8, so the history"
+                    + " does not show that version.\n"
                     + "Rows in this state: {count}",
-            "delete the row, or convert it to UTF-8 with SQL. A node shows a converted row after its next start"),
+            "delete the row, or convert it to UTF-8 with SQL. A node shows a"
+                    + " converted row after its next start"),
     ROWS_LEFT_OVER(
             WARNING,
             CLUSTER,

@@ -171,7 +171,10 @@ public final class ConfigLog {
                 new Phrase("memory"),
                 limits.key(),
                 new Phrase(
-                                "cannot store another {more} of skills and prompts. {used} of {limit} are in use, and the last {percent} % are reserved for other configurations. Delete old versions, or give the node a larger heap")
+                                "cannot store another {more} of skills and prompts."
+                                        + " {used} of {limit} are in use, and the last"
+                                        + " {percent} % are reserved for other configurations."
+                                        + " Delete old versions, or give the node a larger heap")
                         .with("more", MemoryGauge.format(more))
                         .with("used", MemoryGauge.format(gauge.used()))
                         .with("limit", MemoryGauge.format(gauge.limit()))

@@ -180,7 +180,11 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
                                         new Phrase("configuration"),
                                         key,
                                         new Phrase(
-                                                        "{owner} needs this configuration, which would be missing or invalid. To change or delete {owner}, {remedy}")
+                                                        "{owner} needs this"
+                                                                + " configuration, which would"
+                                                                + " be missing or invalid. To"
+                                                                + " change or delete {owner},"
+                                                                + " {remedy}")
                                                 .with("owner", owner.phrase())
                                                 .with("remedy", owner.remedy())));
     }

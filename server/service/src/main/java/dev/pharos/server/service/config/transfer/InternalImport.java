@@ -145,7 +145,11 @@ record InternalImport(EditRules rules) {
                 .map(
                         name ->
                                 new Phrase(
-                                                "the import would change files of a published version of {owner}, but it does not contain the list of published versions. Publish a new version instead")
+                                                "the import would change files of a"
+                                                        + " published version of {owner}, but"
+                                                        + " it does not contain the list of"
+                                                        + " published versions. Publish a new"
+                                                        + " version instead")
                                         .with("owner", name.phrase()));
     }
 

@@ -246,7 +246,10 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
             }
             throw new RefusedException(
                     new Phrase(
-                                    "the link writes as the user {user}, who does not exist in this cluster. Create that user, or choose another user with pharos link change {link} --local-user")
+                                    "the link writes as the user {user}, who does not"
+                                            + " exist in this cluster. Create that user, or"
+                                            + " choose another user with pharos link change"
+                                            + " {link} --local-user")
                             .with("user", user)
                             .with("link", link.name()));
         }

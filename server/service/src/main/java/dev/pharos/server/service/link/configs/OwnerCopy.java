@@ -75,7 +75,8 @@ final class OwnerCopy {
             if (!known.contains(key)) {
                 throw new PhrasedException(
                         new Phrase(
-                                        "{owner} needs the configuration {key}, which is missing or invalid at the source")
+                                        "{owner} needs the configuration {key}, which"
+                                                + " is missing or invalid at the source")
                                 .with("owner", owner.object().phrase())
                                 .with("key", key));
             }

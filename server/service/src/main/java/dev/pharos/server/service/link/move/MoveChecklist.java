@@ -128,7 +128,11 @@ public record MoveChecklist(
             return open(
                     Topic.CONFIGURATIONS,
                     new Phrase(
-                            "the link cannot copy the labels of these prompts from {link} ({count} in total). Set the labels of each prompt here, in the console or with PUT /v3/admin/ai/prompt/labels. If a prompt has no labels, send an empty JSON object"),
+                            "the link cannot copy the labels of these prompts from"
+                                    + " {link} ({count} in total). Set the labels of each"
+                                    + " prompt here, in the console or with PUT"
+                                    + " /v3/admin/ai/prompt/labels. If a prompt has no labels,"
+                                    + " send an empty JSON object"),
                     scan.promptsWithoutLabels,
                     "");
         }
@@ -382,10 +386,14 @@ public record MoveChecklist(
                                         + " have removed one at {link}, remove it here too")
                         : topic == Topic.CONFIGURATIONS
                                 ? new Phrase(
-                                        "these skills are public at {link}, but private here. If clients download them without a login, make them public here too")
+                                        "these skills are public at {link}, but"
+                                                + " private here. If clients download them"
+                                                + " without a login, make them public here too")
                                 : new Phrase(
-                                        "these instances are registered on both sides. Delete them at"
-                                                + " {link}, so that a change here applies to both sides");
+                                        "these instances are registered on both"
+                                                + " sides. Delete them at"
+                                                + " {link}, so that a change here applies to"
+                                                + " both sides");
         List<Phrase> parts =
                 Stream.of(text, note.with("link", name())).filter(one -> !one.isEmpty()).toList();
         return new MoveStep(topic, state, Phrase.clauses(parts), "", LinkStatus.Names.of(notable));
