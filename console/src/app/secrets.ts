@@ -11,12 +11,14 @@ const SECRET_GROUP = /^(skill_cipher-|(skill_|prompt__)enc\.6369706865722d)/;
 export const isSecret = ({ groupName, dataId }: Names): boolean =>
   dataId.startsWith('cipher-') || SECRET_GROUP.test(groupName);
 
-/** Data ids whose contents the user has asked for, until the next page. */
+const idOf = ({ groupName, dataId }: Names) => `${groupName}/${dataId}`;
+
+/** Configurations whose contents the user has asked for, until the next page. */
 const revealed = new Set<string>();
 const listeners = new Set<() => void>();
 
-export function reveal(dataId: string): void {
-  revealed.add(dataId);
+export function reveal(names: Names): void {
+  revealed.add(idOf(names));
   listeners.forEach((listener) => listener());
 }
 
@@ -29,4 +31,4 @@ function subscribe(listener: () => void): () => void {
 }
 
 export const useIsMasked = (names: Names): boolean =>
-  useSyncExternalStore(subscribe, () => isSecret(names) && !revealed.has(names.dataId));
+  useSyncExternalStore(subscribe, () => isSecret(names) && !revealed.has(idOf(names)));

@@ -11,7 +11,7 @@ export function Masked({ names, children }: { names: Names; children: ReactNode 
   return (
     <div className="masked">
       <p className="muted">{t('This content is a secret, so it is hidden.')}</p>
-      <Button icon={<EyeOutlined aria-hidden />} onClick={() => reveal(names.dataId)}>
+      <Button icon={<EyeOutlined aria-hidden />} onClick={() => reveal(names)}>
         {t('Show the content')}
       </Button>
     </div>

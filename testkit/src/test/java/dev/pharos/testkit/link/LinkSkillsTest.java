@@ -77,6 +77,13 @@ final class LinkSkillsTest {
                     .isEqualTo(direction.equals("from"));
             assertThat(ask(target, "GET", SKILLS, "skillName", "both")).contains("PRIVATE");
             assertThat(configs(target)).contains("1.0.0").doesNotContain("2.0.0");
+
+            pair.here.linkOk(
+                    "change", "old", "--configurations", direction.equals("from") ? "to" : "from");
+            publish(target, "turned", "target", 1);
+            awaitDownload(source, "turned", 200);
+            pair.here.awaitStatus("old: in sync");
+            assertThat(ask(source, "GET", SKILLS, "skillName", "both")).contains("PUBLIC");
         }
     }
 

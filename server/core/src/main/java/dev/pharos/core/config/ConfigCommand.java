@@ -99,7 +99,10 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
                             new Phrase("change requests"),
                             "cancel-publication number=" + number);
             case ReplaceContents replace ->
-                    ofUpkeep(replace.level(), new Phrase("encryption"), "replace-contents");
+                    ofUpkeep(
+                            replace.replacements().level(),
+                            new Phrase("encryption"),
+                            "replace-contents");
             case PurgeHistory _ -> ofUpkeep(FIRST, new Phrase("the history"), "purge-history");
             case TrimHistory _ -> ofUpkeep(FIRST, new Phrase("the history"), "trim-history");
             case LimitCapacity limit ->
@@ -288,13 +291,7 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
      * history. Clients still read the same text, so this does not count as a change of the
      * configurations.
      */
-    record ReplaceContents(Replacements replacements, long atMillis) implements ConfigCommand {
-        private FeatureLevel level() {
-            return replacements.keys().stream().anyMatch(ConfigKey::isCipherByGroup)
-                    ? FeatureLevel.CIPHER_ASSETS
-                    : FeatureLevel.ENCRYPTION;
-        }
-    }
+    record ReplaceContents(Replacements replacements, long atMillis) implements ConfigCommand {}
 
     /**
      * Removes the history rows that are older than {@code beforeMillis}, and keeps at most the

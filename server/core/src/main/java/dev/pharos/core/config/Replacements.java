@@ -1,5 +1,6 @@
 package dev.pharos.core.config;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ConfigKey;
 import java.util.List;
@@ -46,5 +47,12 @@ public record Replacements(List<Replacement> all) implements ContentMapping {
     /** Returns the memory that the new texts use, in bytes. */
     public long bytes() {
         return all.stream().mapToLong(one -> MemorySize.of(one.text())).sum();
+    }
+
+    /** Returns the level at which nodes can read the new contents. */
+    public FeatureLevel level() {
+        return keys().stream().anyMatch(ConfigKey::isCipherByGroup)
+                ? FeatureLevel.CIPHER_ASSETS
+                : FeatureLevel.ENCRYPTION;
     }
 }

@@ -38,9 +38,9 @@ public sealed interface ReviewCommand extends Command<Outcome> {
             case Comment _, BeginPublication _ -> ofRequest(REVIEW, Audit.LOG_FILE);
             case EndPublication end ->
                     ofRequest(REVIEW.storing(end.failure().orElse("")), Audit.LOG_FILE);
-            case ReplaceContents _ ->
+            case ReplaceContents replace ->
                     new Declaration(
-                            FeatureLevel.ENCRYPTION,
+                            replace.replacements().level(),
                             new Right.Admin(new Phrase("encryption")),
                             Audit.LOG_FILE,
                             this::line);

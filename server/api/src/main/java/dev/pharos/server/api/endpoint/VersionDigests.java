@@ -12,7 +12,8 @@ public final class VersionDigests {
                     .about(
                             "the header "
                                     + HEADER
-                                    + " of the version that was read, or none for a new version")
+                                    + " of the version that was read, or the word none for a"
+                                    + " new version")
                     .as(ExpectedVersion::new)
                     .optional();
 

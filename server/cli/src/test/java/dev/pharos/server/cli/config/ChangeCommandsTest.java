@@ -217,7 +217,7 @@ final class ChangeCommandsTest {
         write("skilled/skill_old/skill_index.json", "{}");
         assertThat(ann("config sync % --prune --apply", root).exits(0).err())
                 .contains("left out: skill_old/skill_index.json");
-        assertThat(ann("config list --namespace skilled").exits(0).out())
+        assertThat(ann("config list --namespace skilled --group skill*").exits(0).out())
                 .contains("skill_pdf")
                 .doesNotContain("skill_old");
     }

@@ -139,6 +139,20 @@ final class WholeSkillTest {
     }
 
     @Test
+    void rollbackOfARequestMakesNothingPublic() throws Exception {
+        publish("test", "pdf", "private");
+        String requests = "/v3/admin/ops/request";
+        String copy =
+                "{'changes':[{'from':'test','groupName':'skill_pdf',"
+                        + "'dataId':'pharos_state.json'}]}";
+        assertThat(node.answer("POST", requests + "?publish=true", copy.replace('\'', '"')))
+                .startsWith("200 ");
+
+        assertThat(node.answer("POST", requests + "/rollback", "id=1")).contains("PUBLISHED");
+        assertThat(index("public")).doesNotContain("pdf");
+    }
+
+    @Test
     void reportsADamagedSkillAndServesTheOthers() throws Exception {
         publish("public", "intact", "x");
         node.answer("PUT", SKILLS + "/scope", "skillName=intact&scope=PUBLIC");

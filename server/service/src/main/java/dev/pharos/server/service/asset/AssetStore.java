@@ -342,18 +342,28 @@ record AssetStore(VersionStore store, AssetFormat format) {
                 .stored()
                 .formal(name.file(copy.version(), Prompt.FILE))
                 .filter(file -> !file.content().md5().equals(latest.content().md5()))
-                .filter(file -> isNewer(file, latest, copy))
-                .filter(file -> format.read(file.content().text(), Prompt.class).isPresent())
+                .filter(file -> isEditedLater(file, latest, copy))
                 .map(file -> new Document(file.key(), Optional.of(file)));
     }
 
     /**
-     * A database stores whole seconds. If the times are equal, an outdated md5 shows that the copy
-     * was edited.
+     * An outdated md5 shows an edit. The times decide only if the md5s do not, because a copy gets
+     * new times.
      */
-    private boolean isNewer(Configuration file, Configuration latest, Prompt copy) {
-        long newerByMillis = file.modified().atMillis() - latest.modified().atMillis();
-        return newerByMillis > 0 || (newerByMillis == 0 && copy.summed(format).equals(copy));
+    private boolean isEditedLater(Configuration file, Configuration latest, Prompt copy) {
+        return format.read(file.content().text(), Prompt.class)
+                .map(this::isEdited)
+                .map(
+                        isFileEdited ->
+                                isFileEdited != isEdited(copy)
+                                        ? isFileEdited
+                                        : file.modified().atMillis()
+                                                >= latest.modified().atMillis())
+                .orElse(false);
+    }
+
+    private boolean isEdited(Prompt stored) {
+        return !stored.summed(format).equals(stored);
     }
 
     /**

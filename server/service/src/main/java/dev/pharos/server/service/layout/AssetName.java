@@ -51,7 +51,7 @@ public record AssetName(Kind kind, Namespace namespace, String name) {
         } else if (!group.startsWith(SKILLS) && !group.startsWith(PROMPTS)) {
             name = Optional.empty();
         } else if (isHashed(group)) {
-            name = metadata.app();
+            name = metadata.app().filter(app -> !app.isEmpty());
         } else if (group.startsWith(SKILLS)
                 && List.of(SKILL_INDEX, SKILL_STATE).contains(key.dataId())
                 && versionAt(key).isEmpty()) {

@@ -53,7 +53,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     private static final long ADOPTION_MILLIS = 3_000;
     private static final int LASTING_CHECKS = 3;
 
-    /** How long after the return of a node the link may still read that node's outdated copies. */
+    /** After a node reconnects, the other side may list its outdated copies for this long. */
     private static final long RIVAL_MILLIS = 60_000;
 
     private final ThisSide here;

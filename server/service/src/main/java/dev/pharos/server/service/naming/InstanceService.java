@@ -425,7 +425,7 @@ public final class InstanceService {
      */
     public CompletionStage<HeartbeatRequest.Response> heartbeat(
             Caller caller, ServiceName service, HeartbeatRequest heartbeat) {
-        writer.requireWrite(caller, service);
+        writer.requireRenewal(caller, service);
         Optional<Instance> known =
                 stateMachine
                         .view(service)

@@ -2,6 +2,7 @@ package dev.pharos.server.service.naming;
 
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
@@ -124,6 +125,21 @@ public final class NamingWriter {
     void requireWrite(Caller caller, ServiceName service) {
         access().requireWrite(caller, service);
         guard.accept(caller, service);
+    }
+
+    /**
+     * Works like {@link #requireWrite}, for the heartbeat of a registered instance. Accepts the
+     * heartbeat while the guard cannot decide, because the instance would otherwise expire.
+     */
+    void requireRenewal(Caller caller, ServiceName service) {
+        access().requireWrite(caller, service);
+        try {
+            guard.accept(caller, service);
+        } catch (FaultException refused) {
+            if (!(refused.fault() instanceof Fault.Unavailable)) {
+                throw refused;
+            }
+        }
     }
 
     /**

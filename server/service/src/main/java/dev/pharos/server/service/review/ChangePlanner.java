@@ -14,6 +14,7 @@ import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigTypes;
 import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.edit.ProposedEdit;
+import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.spi.Caller;
 import java.util.Collection;
 import java.util.HashSet;
@@ -123,6 +124,23 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                                 .collect(Collectors.toMap(ConfigChange::key, ConfigChange::after)));
     }
 
+    /** Returns the change that undoes a change. A skill does not become public again. */
+    ConfigChange undoing(ConfigChange change) {
+        ConfigChange reversed = change.reversed();
+        return AssetName.isPart(change.key())
+                ? new ConfigChange(
+                        change.key(),
+                        reversed.before(),
+                        reversed.after().map(version -> copied(change.key(), version)),
+                        reversed.problem())
+                : reversed;
+    }
+
+    private Version copied(ConfigKey destination, Version version) {
+        String text = rules.internal().copied(destination, version.content().text());
+        return new Version(version.content().withText(text), version.metadata());
+    }
+
     /**
      * Returns the syntax error in a new content. An unchanged content is not checked, so that users
      * can still edit the description of a configuration that has a syntax error.
@@ -181,8 +199,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                         key, version.content(), version.metadata(), Optional.empty());
         FaultException.throwIfPresent(
                 rules.check(replacement, true).map(fault -> naming(key, fault)));
-        String text = rules.internal().copied(key, version.content().text());
-        return new Version(version.content().withText(text), version.metadata());
+        return copied(key, version);
     }
 
     /**

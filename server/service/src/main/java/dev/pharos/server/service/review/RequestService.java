@@ -351,7 +351,7 @@ public record RequestService(
         await(guard.ready());
         approved.catchUp();
         List<ConfigChange> changes =
-                request.proposal().changes().stream().map(ConfigChange::reversed).toList();
+                request.proposal().changes().stream().map(planner::undoing).toList();
         List<ConfigKey> outdated = planner.outdated(known, changes);
         if (!outdated.isEmpty()) {
             throw request.refusal(

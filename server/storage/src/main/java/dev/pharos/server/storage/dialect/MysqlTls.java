@@ -95,6 +95,7 @@ final class MysqlTls {
         if (!flag(USE).orElse(true)) {
             return "DISABLED";
         }
+
         if (flag(VERIFY).orElse(false)) {
             return "VERIFY_CA";
         }
@@ -105,16 +106,10 @@ final class MysqlTls {
         return Optional.ofNullable(written.get(name)).filter(value -> !value.isEmpty());
     }
 
+    /** An unusable value counts as true, so that a typing error cannot turn a protection off. */
     private Optional<Boolean> flag(String name) {
-        String value = written.get(name);
-        if (value == null) {
-            return Optional.empty();
-        }
-        return switch (value.toLowerCase(Locale.ROOT)) {
-            case "true", "yes" -> Optional.of(true);
-            case "false", "no" -> Optional.of(false);
-            default -> ignore(name, value);
-        };
+        return text(name)
+                .map(value -> !List.of("false", "no").contains(value.toLowerCase(Locale.ROOT)));
     }
 
     /** Returns the usable entries of a list. The MariaDB driver would fail on any other entry. */

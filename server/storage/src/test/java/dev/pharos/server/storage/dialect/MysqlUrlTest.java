@@ -112,9 +112,17 @@ final class MysqlUrlTest {
 
     @Test
     void namesTlsParametersWithUnusableValues() {
-        for (String written : List.of("requireSSL=1", "tlsVersions=TLSv1", "tlsCiphersuites=X")) {
+        for (String written : List.of("tlsVersions=TLSv1", "tlsCiphersuites=X")) {
             assertThat(MysqlUrl.of(BASE + "?" + written).ignored()).containsExactly(written);
         }
+    }
+
+    @Test
+    void keepsTheProtectionOfAMistypedFlag() {
+        assertThat(MysqlUrl.of(BASE + "?requireSSL=1").parameters())
+                .containsEntry("sslMode", "trust");
+        assertThat(MysqlUrl.of(BASE + "?verifyServerCertificate=1").parameters())
+                .containsEntry("sslMode", "verify-ca");
     }
 
     @Test

@@ -43,7 +43,7 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
         return parts;
     }
 
-    /** Returns false if a configuration is no part, whatever its metadata is. */
+    /** Returns whether this key can belong to a skill, a prompt, an MCP server or an agent. */
     public boolean mayBePart(ConfigKey key) {
         return layouts.stream().anyMatch(layout -> layout.mayStore(key));
     }

@@ -214,6 +214,8 @@ public final class ConfigPlan {
                 if (sourceMd5.equals(targetMd5)) {
                     equal++;
                     note(LinkView.Synced.equal(key, fingerprint(key, targetMd5)));
+                } else if (isOriginalOfSource(key, imports, sourceMd5, targetMd5)) {
+                    equal++;
                 } else {
                     follow(key, imports, sourceMd5, targetMd5);
                 }
@@ -233,6 +235,16 @@ public final class ConfigPlan {
                 ? ConfigSide.Version.md5Of(
                         local.copyOf(key, source, (imports ? local : other).read(key)))
                 : sourceMd5;
+    }
+
+    /**
+     * Returns whether the source is the unchanged private copy of a public target. That happens
+     * when the direction is turned.
+     */
+    private boolean isOriginalOfSource(
+            ConfigKey key, boolean imports, String sourceMd5, String targetMd5) throws IOException {
+        return entry.synced(key).last().equals(fingerprint(key, sourceMd5))
+                && md5OfCopy(key, !imports, targetMd5).equals(sourceMd5);
     }
 
     private void block(ConfigKey key, IOException cause) {
@@ -477,8 +489,9 @@ public final class ConfigPlan {
     }
 
     /**
-     * Returns the owners whose copy would clash with parts that only the target has. Either these
-     * parts may need a removed part, or they belong to another object with the same name.
+     * Returns the owners whose copy would clash with parts that only the target has. They clash if
+     * the link would remove a part that they may need, or if they belong to another object with the
+     * same name.
      */
     private Set<Owner> mixedOwners() {
         List<Step> all =

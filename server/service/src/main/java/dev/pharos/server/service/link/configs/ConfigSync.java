@@ -252,7 +252,12 @@ public final class ConfigSync {
                 (step.action() == ConfigPlan.Action.REMOVE ? removals : copies).add(List.of(step));
             }
         }
-        return List.of(copies, List.copyOf(owned.values()), removals);
+        List<List<List<Step>>> rounds = new ArrayList<>(List.of(copies));
+        // Each owner has its own round, because all its contents are in memory until they are
+        // written.
+        owned.values().forEach(unit -> rounds.add(List.of(unit)));
+        rounds.add(removals);
+        return rounds;
     }
 
     /** Stores records that are based on the given revision, and returns the new revision. */

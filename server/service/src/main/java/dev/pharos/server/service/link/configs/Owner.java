@@ -11,7 +11,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** A skill, a prompt, an MCP server or an agent. A link copies all its configurations, or none. */
+/**
+ * A skill, a prompt, an MCP server or an agent. A link plans and writes its configurations
+ * together.
+ */
 record Owner(Namespace namespace, InternalConfig object) {
 
     /** Returns the owner of a configuration that at least one side has. Blocks. */

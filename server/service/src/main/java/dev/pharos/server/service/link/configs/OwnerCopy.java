@@ -24,17 +24,33 @@ final class OwnerCopy {
     /** The longest chain of references: the list of an MCP server, a version, and its tools. */
     private static final int DEPTH_MAX = 2;
 
+    /** A larger owner would not fit into the default memory for configurations. */
+    private static final long HELD_MAX_BYTES = Runtime.getRuntime().maxMemory() / 5;
+
     private final LocalConfigs local;
     private final Owner owner;
     private final List<Write> writes = new ArrayList<>();
     private final Map<ConfigKey, List<ConfigKey>> references = new HashMap<>();
+    private long heldBytes;
 
     OwnerCopy(LocalConfigs local, Owner owner) {
         this.local = local;
         this.owner = owner;
     }
 
-    void add(Step step, Optional<Version> wanted, Optional<Version> current) {
+    void add(Step step, Optional<Version> wanted, Optional<Version> current)
+            throws PhrasedException {
+        // The contents of an export are in this node's memory anyway.
+        heldBytes +=
+                wanted.filter(_ -> step.imports()).map(one -> one.content().bytes()).orElse(0L);
+        if (heldBytes > HELD_MAX_BYTES) {
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{owner} needs more than a fifth of the heap."
+                                            + " Delete old versions at the source, or give the"
+                                            + " node a larger heap")
+                            .with("owner", owner.object().phrase()));
+        }
         writes.add(new Write(step.key(), wanted, step.targetMd5()));
         wanted.or(() -> current)
                 .map(LocalConfigs::stored)

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
  *
  * <p>A link always writes the values together with this entry, and an operator changes only the
  * values. So every node can tell an edit from the write of another node, which may be outdated. The
- * entry does not name the node, because Nacos lists the copies of two nodes once only if they are
- * equal.
+ * entry does not name the node, because Nacos would list an address twice if the copies of two
+ * nodes differed.
  */
 public final class WrittenValues {
     /** The number of characters of metadata that Nacos accepts by default. */
