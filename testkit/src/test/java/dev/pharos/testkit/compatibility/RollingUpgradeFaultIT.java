@@ -3,6 +3,7 @@ package dev.pharos.testkit.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.service.encryption.KeyFile;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeCluster;
@@ -145,6 +146,59 @@ final class RollingUpgradeFaultIT {
                                                             + " after\",\"changeZh\":\"创建用户"
                                                             + " after\"",
                                                     "创建命名空间 after"));
+        }
+    }
+
+    /** The last release would serve the cipher text of a skill's file. */
+    @Test
+    void encryptsSkillsOnlyAfterTheLastUpgrade() throws Exception {
+        String group = "skill_enc.6369706865722d78__enc.7631";
+        String contents = "SELECT content FROM config_info";
+        try (MariaDb server = MariaDb.start(NODES.resolve("secret-database"))) {
+            NacosDatabase.create(server);
+            Path keys = Files.writeString(NODES.resolve("keys"), KeyFile.newKey());
+            String[] flags =
+                    Stream.concat(
+                                    Stream.of(NacosDatabase.clusterFlags(server)),
+                                    Stream.of("--set=pharos.encryption.key-file=" + keys))
+                            .toArray(String[]::new);
+            try (NodeCluster cluster =
+                    NodeCluster.startFrom(
+                            EarlierRelease.LAST.build(), NODES.resolve("secret"), 3, flags)) {
+                NodeProcess first = cluster.nodes().getFirst();
+                NodeProcess old = cluster.nodes().getLast();
+                old.curl().publishUntilAccepted(group, "SKILL.md", "secret");
+                cluster.nodes().subList(0, 2).forEach(node -> upgrade(cluster, node));
+                // The leader converts the contents, so an upgraded node must lead.
+                old.stop();
+                cluster.awaitLeader();
+                old.restart();
+                cluster.awaitLeader();
+
+                String token =
+                        DataFolder.operatorToken(first.folder().resolve("data")).orElseThrow();
+                first.curl().ask("PUT", "/v3/admin/ops/encryption", "accessToken", token);
+                Awaitility.await()
+                        .untilAsserted(
+                                () ->
+                                        assertThat(
+                                                        first.curl()
+                                                                .ask(
+                                                                        "GET",
+                                                                        "/v3/admin/ops/encryption",
+                                                                        "accessToken",
+                                                                        token))
+                                                .contains("runs an earlier release"));
+                assertThat(server.rows("nacos", contents)).containsExactly(List.of("secret"));
+
+                upgrade(cluster, old);
+                Awaitility.await()
+                        .untilAsserted(
+                                () ->
+                                        assertThat(server.rows("nacos", contents).toString())
+                                                .contains("pharos-aes-gcm:"));
+                assertThat(old.curl().read(group, "SKILL.md")).isEqualTo("secret");
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.cli.config.CliNode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -66,6 +67,12 @@ final class ConfigListCliTest {
             assertThat(at.as("admin", "namespace list").out())
                     .containsPattern("public +public +1 ");
             assertThat(at.as("admin", "config remove SKILL.md --group " + files).exits(2).err())
+                    .contains("skill pdf needs");
+            Path junk = Files.writeString(folder.resolve("junk"), "oops");
+            assertThat(
+                            at.as("admin", "config put skill_index.json % --group skill_pdf", junk)
+                                    .exits(2)
+                                    .err())
                     .contains("skill pdf needs");
         }
     }

@@ -169,8 +169,13 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
     private CompletionStage<HttpResponse> publish(Request request) {
         ConfigEditor.Options options =
                 new ConfigEditor.Options(request.get(AUTHOR), request.get(ACCEPTS_BLANK));
+        ConfigEdit edit = edit(request);
+        // Only pharos config put sends a patch. Tools for Nacos may write a skill file by file.
         return Responses.done(
-                request, configs.editor().write(request.caller(), edit(request), options));
+                request,
+                edit instanceof ConfigEdit.Patch patch
+                        ? configs.patchWithoutDamage(request.caller(), patch, options)
+                        : configs.editor().write(request.caller(), edit, options));
     }
 
     private static ConfigEdit edit(Request request) {

@@ -355,6 +355,22 @@ final class McpEndpointsTest {
         assertThat(node.answer("GET", API + "?mcpName=weather", "")).contains("\"port\":7003");
     }
 
+    @Test
+    void importsNoSecondServerWithTheSameName() throws Exception {
+        String id = created(node.answer("POST", API, server("stdio", "1")));
+        created(node.answer("POST", API + "?namespaceId=test", server("stdio", "2")));
+
+        assertThat(copyToTest("import", id)).contains("\"succCount\":0");
+        byte[] zip = node.askForBytes("GET", "/v3/admin/cs/config/export", "").body();
+        assertThat(
+                        node.upload(
+                                        "/v3/admin/cs/config/import?namespaceId=test"
+                                                + "&policy=OVERWRITE",
+                                        zip)
+                                .body())
+                .contains("\"succCount\":0", "with another id");
+    }
+
     /** Of several requests that create one version, one succeeds; versions of others are kept. */
     @Test
     void losesNoVersionOfConcurrentRequests() {

@@ -58,6 +58,17 @@ final class AgentApiTest {
         assertThat(query("once", "4").number("errorCode", 0)).isEqualTo(404);
     }
 
+    @Test
+    void removesAnAgentWhoseIndexIsDamaged() {
+        release("damaged", "1", "");
+        http("POST", "/v1/cs/configs?group=agent&dataId=damaged&content=oops");
+
+        assertThat(http("DELETE", API + "?agentName=damaged")).isEqualTo(OK);
+        assertThat(http("GET", "/v3/admin/cs/config/list?pageSize=500"))
+                .startsWith("200 ")
+                .doesNotContain("damaged");
+    }
+
     /** The A2A starter of Spring AI Alibaba fails on a card that lacks one of these flags. */
     @Test
     void returnsEveryFlagOfACard() {

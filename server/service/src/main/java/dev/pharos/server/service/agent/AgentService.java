@@ -1,5 +1,6 @@
 package dev.pharos.server.service.agent;
 
+import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The registry of A2A agents, which are stored as configurations.
@@ -203,10 +205,30 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
         return change(
                 caller,
                 name,
-                index ->
-                        agent(index, name)
-                                .map(known -> removal(caller, index, known, version))
-                                .orElse(List.of()));
+                index -> {
+                    List<ConfigEdit> listed =
+                            agent(index, name)
+                                    .map(known -> removal(caller, index, known, version))
+                                    .orElse(List.of());
+                    return version.isPresent() ? listed : withUnlisted(caller, name, listed);
+                });
+    }
+
+    /** Also removes a damaged index, and the cards that an import has left behind. */
+    private List<ConfigEdit> withUnlisted(Caller caller, AgentName name, List<ConfigEdit> listed) {
+        var owner = new InternalConfig(InternalConfig.Kind.AGENT, name.name());
+        Stream<ConfigEdit> unlisted =
+                store
+                        .configs()
+                        .internal()
+                        .in(name.namespace())
+                        .getOrDefault(owner, List.of())
+                        .stream()
+                        .map(Configuration::key)
+                        .sorted()
+                        .filter(key -> listed.stream().map(ConfigEdit::key).noneMatch(key::equals))
+                        .map(key -> store.read(caller, key).remove());
+        return Stream.concat(listed.stream(), unlisted).toList();
     }
 
     private List<ConfigEdit> removal(

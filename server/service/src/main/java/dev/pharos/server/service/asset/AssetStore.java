@@ -398,6 +398,6 @@ record AssetStore(VersionStore store, AssetFormat format) {
                                 "configuration {key}, which stores a part of a skill"
                                         + " or prompt, is missing or damaged")
                         .with("key", key),
-                new Phrase("roll it back in its history, or delete the damaged version"));
+                new Phrase("roll it back in its history, or delete the skill or prompt"));
     }
 }

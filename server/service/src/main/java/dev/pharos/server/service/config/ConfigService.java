@@ -13,6 +13,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
+import dev.pharos.core.review.ConfigChange;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.NamespaceReads;
 import dev.pharos.server.service.Page;
@@ -20,6 +21,7 @@ import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.InternalConfigs;
+import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.StageFailures;
@@ -27,6 +29,7 @@ import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.log.CatchUpStatus;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -156,6 +159,32 @@ public final class ConfigService {
                                                                 _ -> Optional.empty())));
         return CompletableFuture.runAsync(check, editor.runtime().tasks())
                 .thenCompose(_ -> removeAll(caller, keys));
+    }
+
+    /** Writes a patch, unless it would damage a skill, a prompt, an MCP server or an agent. */
+    public CompletionStage<Void> patchWithoutDamage(
+            Caller caller, ConfigEdit.Patch patch, ConfigEditor.Options options) {
+        Optional<ConfigChange.Version> before =
+                stateMachine
+                        .formal(patch.key())
+                        .filter(one -> InternalConfig.is(one) && one.content().isReadable())
+                        .map(ConfigChange.Version::of);
+        if (before.isEmpty()) {
+            return editor.write(caller, patch, options);
+        }
+        log.access().requireWrite(caller, patch.key());
+        Runnable check =
+                () ->
+                        internal()
+                                .requireWhole(
+                                        Map.of(
+                                                patch.key(),
+                                                Optional.of(
+                                                        editor.rules()
+                                                                .apply(patch, before)
+                                                                .over(before))));
+        return CompletableFuture.runAsync(check, editor.runtime().tasks())
+                .thenCompose(_ -> editor.write(caller, patch, options));
     }
 
     public InternalConfigs internal() {

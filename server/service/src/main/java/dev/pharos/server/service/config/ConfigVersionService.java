@@ -6,13 +6,11 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.core.review.ConfigChange;
 import dev.pharos.server.service.config.edit.ConfigEdit;
-import dev.pharos.server.service.layout.InternalConfig;
+import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -54,22 +52,8 @@ public record ConfigVersionService(ConfigService configs) {
         Optional<Configuration> current = configs.findFormal(caller, patch.key());
         ConfigEdit.Patch edit =
                 former.map(body -> new Rollback(body, current).complete(patch)).orElse(patch);
-        if (edit.text().isPresent()
-                && current.filter(InternalConfig::is)
-                        .filter(one -> one.content().isReadable())
-                        .isPresent()) {
-            Optional<ConfigChange.Version> before = current.map(ConfigChange.Version::of);
-            configs.internal()
-                    .requireWhole(
-                            Map.of(
-                                    edit.key(),
-                                    Optional.of(
-                                            configs.editor()
-                                                    .rules()
-                                                    .apply(edit, before)
-                                                    .over(before))));
-        }
-        StageFailures.await(configs.write(caller, edit));
+        StageFailures.await(
+                configs.patchWithoutDamage(caller, edit, ConfigEditor.Options.STANDARD));
     }
 
     /** Treats a former version as a copy, so that a rollback does not make a skill public again. */

@@ -7,6 +7,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.store.ContentStore;
+import dev.pharos.server.state.LevelGate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +25,7 @@ final class Conversion {
     private final ContentStore store;
     private final KeyFile keys;
     private final String key;
+    private final LevelGate gate;
     private final List<Replacement> batch = new ArrayList<>();
     private final SortedSet<ConfigKey> leftOut = new TreeSet<>();
     private long batchBytes;
@@ -34,7 +36,8 @@ final class Conversion {
      *
      * @param key the id of the key to encrypt with, or an empty string to decrypt
      */
-    Conversion(ContentStore store, KeyFile keys, String key) {
+    Conversion(ContentStore store, KeyFile keys, String key, LevelGate gate) {
+        this.gate = gate;
         this.store = store;
         this.keys = keys;
         this.key = key;
@@ -85,6 +88,8 @@ final class Conversion {
     private void flush() {
         if (!batch.isEmpty()) {
             Replacements replacements = new Replacements(batch);
+            // The store of a database writes to its tables without passing the gate of the log.
+            FaultException.throwIfPresent(gate.refusal(replacements.level()));
             try {
                 store.replace(replacements);
                 replaced += batch.size();

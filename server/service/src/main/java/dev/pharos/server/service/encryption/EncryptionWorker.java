@@ -14,6 +14,7 @@ import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.store.ContentStore;
+import dev.pharos.server.state.LevelGate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -51,10 +52,12 @@ public final class EncryptionWorker implements AutoCloseable {
     private final EncryptionService service;
 
     private final List<ContentStore> stores;
+    private final LevelGate gate;
     private volatile boolean closed;
     private String lastFailure = "";
 
-    public EncryptionWorker(EncryptionService service, List<ContentStore> stores) {
+    public EncryptionWorker(EncryptionService service, List<ContentStore> stores, LevelGate gate) {
+        this.gate = gate;
         this.service = service;
         this.stores = stores;
     }
@@ -154,7 +157,7 @@ public final class EncryptionWorker implements AutoCloseable {
             int replaced = 0;
             Set<ConfigKey> leftOut = new TreeSet<>();
             for (ContentStore store : stores) {
-                Conversion conversion = new Conversion(store, service.keys(), key);
+                Conversion conversion = new Conversion(store, service.keys(), key, gate);
                 replaced += conversion.run();
                 leftOut.addAll(conversion.leftOut());
             }

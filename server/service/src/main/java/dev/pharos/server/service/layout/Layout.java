@@ -35,4 +35,9 @@ public interface Layout {
 
     /** Returns whether a key can belong to this layout. The metadata decides whether it does. */
     boolean mayStore(ConfigKey key);
+
+    /** Returns whether two different keys of one name show that two objects have this name. */
+    default boolean areRivals(ConfigKey one, ConfigKey other) {
+        return false;
+    }
 }

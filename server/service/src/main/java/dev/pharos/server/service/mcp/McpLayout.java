@@ -58,4 +58,13 @@ public record McpLayout(McpFormat format) implements Layout {
         return List.of(McpStore.LISTS, McpStore.DESCRIPTIONS, McpStore.TOOLS, McpStore.RESOURCES)
                 .contains(key.group());
     }
+
+    /**
+     * The keys of a server contain its id, which differs between the namespaces that have created a
+     * server with this name.
+     */
+    @Override
+    public boolean areRivals(ConfigKey one, ConfigKey other) {
+        return one.group().equals(McpStore.LISTS) && other.group().equals(McpStore.LISTS);
+    }
 }

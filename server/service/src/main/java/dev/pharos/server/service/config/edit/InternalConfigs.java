@@ -161,6 +161,23 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
             InternalConfig owner,
             List<Configuration> parts,
             Map<ConfigKey, Optional<Version>> changes) {
+        List<Configuration> staying =
+                parts.stream()
+                        .filter(part -> !Optional.empty().equals(changes.get(part.key())))
+                        .toList();
+        Optional<ConfigKey> rival =
+                changes.keySet().stream().filter(key -> hasRival(key, staying)).findFirst();
+        if (rival.isPresent()) {
+            return Optional.of(
+                    new Fault.FailedPrecondition(
+                            new Phrase("configuration"),
+                            rival.get(),
+                            new Phrase(
+                                            "{owner} exists already with another id."
+                                                    + " To delete it first, {remedy}")
+                                    .with("owner", owner.phrase())
+                                    .with("remedy", owner.remedy())));
+        }
         Set<ConfigKey> damaged = damaged(parts, changes);
         damaged.removeAll(damaged(parts));
         // Refuses to remove an index while other parts remain. The check above misses this, because
@@ -187,6 +204,17 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
                                                                 + " {remedy}")
                                                 .with("owner", owner.phrase())
                                                 .with("remedy", owner.remedy())));
+    }
+
+    /** Returns whether a new configuration would create a second owner with the same name. */
+    public boolean hasRival(ConfigKey key, List<Configuration> parts) {
+        return find(key).isEmpty()
+                && layouts.stream()
+                        .anyMatch(
+                                layout ->
+                                        parts.stream()
+                                                .anyMatch(
+                                                        part -> layout.areRivals(key, part.key())));
     }
 
     private Optional<List<Reference>> references(

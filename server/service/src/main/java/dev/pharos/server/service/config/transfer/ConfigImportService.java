@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 
 /** Stores several configurations at once, from an archive or from another namespace. */
 public record ConfigImportService(ConfigService configs, NamespaceService namespaces) {
@@ -258,10 +259,19 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
      * conflict, so an import can complete an interrupted import.
      */
     private Set<InternalConfig> differingOwners(Caller caller, Target target, List<Entry> entries) {
+        var stored = configs.internal().in(target.namespace());
+        Predicate<Patch> hasRival =
+                edit ->
+                        configs.internal()
+                                .hasRival(
+                                        edit.key(),
+                                        InternalImport.owner(edit)
+                                                .map(stored::get)
+                                                .orElse(List.of()));
         return entries.stream()
                 .map(entry -> edit(target, entry))
                 .filter(edit -> InternalImport.owner(edit).isPresent())
-                .filter(edit -> preview(caller, edit).action() == Action.OVERWRITE)
+                .filter(hasRival.or(edit -> preview(caller, edit).action() == Action.OVERWRITE))
                 .flatMap(edit -> InternalImport.owner(edit).stream())
                 .collect(toSet());
     }
