@@ -11,10 +11,7 @@ const RULES = {
     /^([A-Za-z\d][\w.-]{0,63})?$/,
     'Use at most 64 ASCII letters, digits, dots, hyphens and underscores. Begin with a letter or a digit.',
   ],
-  prompt: [
-    /^(?!.*\.\.)([\p{L}\p{Nd}][\p{L}\p{Nd}_.-]{0,63})?$/u,
-    'Use at most 64 letters, digits, - _ and single dots. Begin with a letter or a digit.',
-  ],
+  prompt: [/^[\p{L}\p{Nd}_.:-]{0,128}$/u, 'Use at most 128 letters, digits and the characters - _ . :'],
   account: [/^\P{Cc}{0,128}$/u, 'Use at most 128 characters, and no control characters.'],
   link: [
     /^([A-Za-z\d][\w.-]{0,31})?$/,
@@ -28,7 +25,7 @@ const RULES = {
     /^(https?:\/\/[^\s/?#@]+([/?][^\s#]*)?)?$/i,
     'Begin with http:// or https:// and a host. Use no spaces, no user name and no #.',
   ],
-  version: [/^((\d{1,9}\.\d{1,9}\.|v)\d{1,9})?$/, 'Use a version such as 1.2.3 or v2.'],
+  version: [/^(v\d{1,9}|v?\d{1,9}(\.\d{1,9}){2}(-[a-z\d][a-z\d.]{0,57})?)?$/i, 'Use a version such as 1.2.3 or v2.'],
 } satisfies Record<string, [RegExp, Text]>;
 
 export type NameKind = keyof typeof RULES;

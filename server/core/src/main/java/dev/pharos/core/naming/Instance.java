@@ -14,7 +14,7 @@ import java.util.Map;
  * An instance of a service.
  *
  * @param cluster the name of the {@link InstanceCluster} inside the service
- * @param weight the relative share of the load, from 0 to 10,000
+ * @param weight the relative share of the load, which is 0 or more
  * @param metadata the metadata, sorted by key
  * @param id the id that clients see. It must not change while the instance is registered.
  */

@@ -1,32 +1,34 @@
 package dev.pharos.server.service;
 
-import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.FindingWatch;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Reports names and ports that clients use, and that Nacos 2.5.1 would refuse. Pharos accepts them,
- * so a client with an unfilled placeholder as its namespace gets no error.
+ * Reports names, ports and metadata that Nacos 2.5.1 would refuse. Pharos accepts them, so a client
+ * with an unfilled placeholder as its namespace gets no error.
  *
- * <p>The check scans the instances, subscriptions and listeners, so it covers all protocols and
- * adds no work to requests. It reports one example for each namespace. Checks run one at a time.
+ * <p>The check scans the instances, subscriptions, listeners and configurations, so it covers all
+ * protocols and adds no work to requests. It reports one example for each namespace. Checks run one
+ * at a time.
  */
 public final class NacosRulesCheck {
     private static final int FINDINGS_MAX = 10;
@@ -37,6 +39,7 @@ public final class NacosRulesCheck {
 
     private static final long PAUSE_MAX_MILLIS = 60_000;
     private static final int PORT_MAX = 65_535;
+    private static final int METADATA_MAX = 1_024;
     private static final Rule NAMESPACE = new Rule("namespaceId", AllowedCharacters.WORD, 64);
     private static final Rule GROUP = new Rule("groupName", AllowedCharacters.PLAIN, 128);
     private static final Rule DATA_ID = new Rule("dataId", AllowedCharacters.PLAIN, 256);
@@ -45,7 +48,7 @@ public final class NacosRulesCheck {
     private static final Rule IP = new Rule("ip", AllowedCharacters.NARROW, 128);
 
     private final NodeRuntime runtime;
-    private final Supplier<List<NamespaceDefinition>> namespaces;
+    private final ConfigStateMachine configs;
     private final NamingStateMachine naming;
     private final PushDispatcher dispatcher;
     private Map<Namespace, Finding> latest = Map.of();
@@ -65,11 +68,11 @@ public final class NacosRulesCheck {
 
     public NacosRulesCheck(
             NodeRuntime runtime,
-            Supplier<List<NamespaceDefinition>> namespaces,
+            ConfigStateMachine configs,
             NamingStateMachine naming,
             PushDispatcher dispatcher) {
         this.runtime = runtime;
-        this.namespaces = namespaces;
+        this.configs = configs;
         this.naming = naming;
         this.dispatcher = dispatcher;
     }
@@ -85,7 +88,7 @@ public final class NacosRulesCheck {
         Map<Namespace, Finding> both = new TreeMap<>(previous);
         both.putAll(latest);
         // NamespaceNameCheck has better advice for clients that use the name of a namespace.
-        NamespaceNameCheck.idsByName(namespaces.get()).keySet().forEach(both::remove);
+        NamespaceNameCheck.idsByName(configs.namespaces()).keySet().forEach(both::remove);
         return List.copyOf(both.values());
     }
 
@@ -111,6 +114,15 @@ public final class NacosRulesCheck {
             violation(key).ifPresent(text -> add(Resource.of(key), text));
             items++;
         }
+        for (var view : configs.configs()) {
+            ConfigKey key = view.value().key();
+            // The names of agents and prompts have their own rules, and Nacos 2 has no API for
+            // them.
+            violation(key)
+                    .filter(_ -> view.value().formal().filter(InternalConfig::is).isEmpty())
+                    .ifPresent(text -> add(Resource.of(key), text));
+            items++;
+        }
         dueMillis =
                 runtime.steadyMillis() + Math.min(items * PAUSE_MILLIS_PER_ITEM, PAUSE_MAX_MILLIS);
     }
@@ -129,7 +141,20 @@ public final class NacosRulesCheck {
     private static Optional<String> violation(Instance instance) {
         return instance.port() > PORT_MAX
                 ? Optional.of("port=" + instance.port())
-                : CLUSTER.violation(instance.cluster()).or(() -> IP.violation(instance.ip()));
+                : CLUSTER.violation(instance.cluster())
+                        .or(() -> IP.violation(instance.ip()))
+                        .or(() -> metadataViolation(instance));
+    }
+
+    /** Ignores copies, because a link adds its own entries to their metadata. */
+    private static Optional<String> metadataViolation(Instance instance) {
+        int length = 0;
+        for (Map.Entry<String, String> entry : instance.metadata().entrySet()) {
+            length += entry.getKey().length() + entry.getValue().length();
+        }
+        return length > METADATA_MAX && !CopyMark.isCopy(instance)
+                ? Optional.of("metadata.length=" + length)
+                : Optional.empty();
     }
 
     private static Optional<String> violation(ConfigKey key) {

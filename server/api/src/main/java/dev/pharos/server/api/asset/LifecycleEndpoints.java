@@ -23,6 +23,7 @@ import dev.pharos.server.service.layout.AssetName.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
 /**
@@ -50,9 +51,12 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
         return List.of(
                 post(USER, "Puts the draft of a " + noun + " online as the latest version")
                         .at(paths(root + "/submit"))
-                        .alsoAs("POST", paths(root + "/force-publish"))
                         .takes(name, VERSION)
-                        .answers(String.class, this::submit),
+                        .answers(String.class, r -> submit(r, true)),
+                post(USER, "Puts the draft of a " + noun + " online")
+                        .at(paths(root + "/force-publish"))
+                        .takes(name, VERSION, MOVES_LATEST)
+                        .answers(String.class, r -> submit(r, r.get(MOVES_LATEST))),
                 post(USER, "Makes a submitted version of a " + noun + " the latest version")
                         .at(paths(root + "/publish"))
                         .takes(name, REQUIRED_VERSION, MOVES_LATEST)
@@ -127,13 +131,28 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
         return changeDetails(request, one -> one.describedAs(Optional.empty(), request.get(TAGS)));
     }
 
-    private String submit(Request request) {
-        return assets.change(
-                        request.caller(),
-                        request.get(name),
-                        asset -> asset.submit(request.get(VERSION)))
-                .latest()
-                .orElseThrow();
+    /**
+     * Puts the draft online, and returns its version. The first online version is always the
+     * latest.
+     */
+    private String submit(Request request, boolean movesLatest) {
+        AtomicReference<String> number = new AtomicReference<>("");
+        assets.change(
+                request.caller(),
+                request.get(name),
+                asset -> {
+                    Asset submitted = asset.submit(request.get(VERSION));
+                    number.set(submitted.latest().orElseThrow());
+                    return asset.latest()
+                            .filter(
+                                    former ->
+                                            !movesLatest
+                                                    && asset.numbers(Status.ONLINE)
+                                                            .contains(former))
+                            .map(former -> submitted.withLabel(Asset.LATEST, former))
+                            .orElse(submitted);
+                });
+        return number.get();
     }
 
     private static Asset publish(Request request, Asset asset) {

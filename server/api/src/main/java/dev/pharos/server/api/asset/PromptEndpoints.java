@@ -7,7 +7,7 @@ import static dev.pharos.server.api.asset.AssetParams.TAGS;
 import static dev.pharos.server.api.asset.AssetParams.paths;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
-import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
+import static dev.pharos.server.api.endpoint.CommonParams.PAGE_NUMBER;
 import static dev.pharos.server.api.endpoint.Field.exact;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
@@ -65,6 +65,14 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
                                             .map(one -> one.as(Variable.class))
                                             .toList())
                     .optional();
+
+    /** For prompts, Nacos corrects a page number or a page size below 1 instead of refusing it. */
+    private static final Param<Page.Request> PAGE =
+            Param.of(
+                    PAGE_NUMBER,
+                    text("pageSize").integer().or(100),
+                    (number, size) -> Page.Request.of(Math.max(1, number), size < 1 ? 10 : size));
+
     private static final Param<?>[] DRAFT = {
         PROMPT, NEW_VERSION, TEMPLATE, VARIABLES, BASE, COMMIT_MESSAGE, DESCRIPTION, TAGS
     };

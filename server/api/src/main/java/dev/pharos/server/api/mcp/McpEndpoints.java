@@ -44,7 +44,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
     private static final Param<JsonObject> SPECIFICATION = json("serverSpecification").required();
     private static final Param<McpJson.Sent> PARTS =
             Param.of(
-                    SPECIFICATION,
+                    Param.of(SPECIFICATION, NAME, McpEndpoints::named),
                     json("toolSpecification").optional(),
                     json("resourceSpecification").optional(),
                     json("endpointSpecification").optional(),
@@ -122,6 +122,13 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                 sent,
                 request.get(LATEST),
                 request.get(VersionDigests.EXPECTED));
+    }
+
+    /** Gives a specification without a name the name from the parameter, as Nacos does. */
+    private static JsonObject named(JsonObject specification, Optional<String> name) {
+        return specification.text("name", "").isEmpty()
+                ? specification.withIfPresent("name", name)
+                : specification;
     }
 
     private static McpService.Reference reference(

@@ -165,12 +165,17 @@ public record InstanceWriteEndpoints(
 
     private CompletionStage<?> adjust(Request request, boolean isLasting) {
         AdjustOverride sent = request.get(ADJUSTMENT);
+        // Nacos 2 has no upper limit in API v1. A link relies on that to edit a gRPC instance.
+        Optional<Double> weight =
+                request.api() == NAMING_V1
+                        ? sent.weight()
+                        : sent.weight().map(InstanceWriteEndpoints::limited);
         var change =
                 new AdjustOverride(
                         sent.service(),
                         registered(request),
                         sent.enabled(),
-                        sent.weight().map(InstanceWriteEndpoints::limited),
+                        weight,
                         sent.metadata());
         return instances.adjust(request.caller(), change.withShortLived(!isLasting));
     }

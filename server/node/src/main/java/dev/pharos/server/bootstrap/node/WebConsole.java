@@ -171,7 +171,7 @@ final class WebConsole {
         var rules =
                 new NacosRulesCheck(
                         node.runtime(),
-                        node.state().configs()::namespaces,
+                        node.state().configs(),
                         node.state().naming(),
                         node.dispatcher());
         node.onClose(rules.start(node.findings())::close);

@@ -68,6 +68,19 @@ final class SkillEndpointsTest {
     }
 
     @Test
+    void keepsPreReleaseVersionsBelowTheirRelease() throws Exception {
+        for (String version : List.of("1.0.0", "1.0.0-rc.1", "v1.1.0", "1.2.0-beta")) {
+            publish(Map.of("SKILL.md", MAIN.replace("name:", "version: " + version + "\nname:")));
+            assertThat(header("X-Nacos-Skill-Resolved-Version")).isEqualTo(version);
+        }
+        publish(Map.of("SKILL.md", MAIN));
+
+        assertThat(change("GET", "", ""))
+                .containsSubsequence(
+                        "versions", "1.2.1\"", "1.2.0-beta", "v1.1.0", "1.0.0\"", "1.0.0-rc.1");
+    }
+
+    @Test
     void returnsAnyFileByteForByte() throws Exception {
         Random random = new Random(1);
         List<String> contents =

@@ -10,6 +10,7 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import java.net.URLEncoder;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -160,7 +161,12 @@ final class NacosRulesTest {
             String path = "/v1/ns/instance?serviceName=heavy&ip=127.0.0.1&port=80";
             ok("PATCH", path + "&enabled=false");
             assertThat(ok("GET", path)).contains("50000");
-            assertThat(node.answer("PATCH", path, "weight=60000", "accessToken", admin))
+            // A link sends the weight with each edit that it forwards.
+            ok("PATCH", path + "&enabled=true&weight=60000");
+            assertThat(ok("GET", path)).contains("60000");
+            assertThat(node.answer("PATCH", path, "weight=-1", "accessToken", admin))
+                    .startsWith("400");
+            assertThat(node.answer("PUT", path, "weight=60000", "accessToken", admin))
                     .startsWith("400");
         }
     }
@@ -236,6 +242,117 @@ final class NacosRulesTest {
         ok("DELETE", instance);
         await().untilAsserted(
                         () -> assertThat(ok("GET", health)).doesNotContain("nacos-would-refuse"));
+    }
+
+    @Test
+    void storedNamesAndLargeMetadataAreReported() {
+        String config = "/v1/cs/configs?tenant=stored&group=G&dataId=%E4%B8%9C";
+        String instance = "/v1/ns/instance?serviceName=s&ip=127.0.0.1&port=80&namespaceId=";
+        ok("POST", instance + "fitting&metadata=k%3D" + "v".repeat(1023));
+        ok("POST", instance + "large&metadata=k%3D" + "v".repeat(1024));
+        ok("POST", config + "&content=a");
+        try {
+            await().untilAsserted(
+                            () ->
+                                    assertThat(ok("GET", "/actuator/health"))
+                                            .contains("dataId=东", "metadata.length=1025")
+                                            .doesNotContain("fitting"));
+        } finally {
+            ok("DELETE", config);
+            ok("DELETE", instance + "large");
+            ok("DELETE", instance + "fitting");
+        }
+    }
+
+    @Test
+    void promptKeysFollowTheRulesOfDataIds() {
+        for (String key : List.of("team:greeting", "_base", "k".repeat(128))) {
+            ok("POST", "/v3/admin/ai/prompt?template=hello&version=1.0.0&promptKey=" + key);
+            assertThat(ok("GET", "/v3/client/ai/prompt?version=1.0.0&promptKey=" + key))
+                    .contains("hello");
+            assertThat(ok("GET", "/v3/admin/ai/prompt/list")).contains(key);
+        }
+    }
+
+    @Test
+    void promptListsCorrectAPageBelowOne() {
+        ok("POST", "/v3/admin/ai/prompt?template=t&promptKey=paged");
+        for (String list : List.of("list", "versions")) {
+            String query = "?promptKey=paged&pageNo=0&pageSize=0";
+            assertThat(ok("GET", "/v3/admin/ai/prompt/" + list + query)).contains("paged");
+        }
+    }
+
+    @Test
+    void aForcedPublicationCanKeepTheLatestVersion() {
+        String api = "/v3/admin/ai/prompt";
+        ok("POST", api + "?promptKey=forced&template=stable&version=1.0.0");
+        String next = "?promptKey=forced&version=2.0.0";
+        ok("POST", api + "/draft" + next + "&template=trial");
+        assertThat(ok("POST", api + "/force-publish" + next + "&updateLatestLabel=false"))
+                .contains("2.0.0");
+
+        assertThat(ok("GET", "/v3/client/ai/prompt?promptKey=forced")).contains("stable");
+        assertThat(ok("GET", "/v3/client/ai/prompt" + next)).contains("trial");
+    }
+
+    @Test
+    void anAgentCardNeedsOnlyOneCompleteInterface() {
+        String old = "'url':'good','preferredTransport':'GRPC','protocolVersion':'1',";
+        for (String addresses :
+                List.of(
+                        old + "'additionalInterfaces':[{'transport':'GRPC'}]",
+                        old + "'supportedInterfaces':[{}]",
+                        "'supportedInterfaces':[{'url':'bad'},{'url':'good',"
+                                + "'protocolBinding':'','transport':'GRPC',"
+                                + "'protocolVersion':'1'}]")) {
+            String agent = "/v3/admin/ai/a2a?agentName=a";
+            ok(
+                    "POST",
+                    agent
+                            + "&agentCard="
+                            + encoded("{'name':'a','version':'1'," + addresses + "}"));
+            assertThat(data(agent).objects("supportedInterfaces"))
+                    .extracting(one -> one.text("url", ""))
+                    .containsExactly("good");
+            ok("DELETE", agent);
+        }
+    }
+
+    @Test
+    void theNameOfAnMcpServerMayBeAParameter() {
+        String server = "/v3/admin/ai/mcp?mcpName=io.example/" + "n".repeat(100);
+        ok("POST", server + "&serverSpecification=" + encoded("{'version':'1'}"));
+        ok("PUT", server + "&serverSpecification=" + encoded("{'version':'2'}"));
+
+        assertThat(data(server).text("version")).contains("2");
+    }
+
+    @Test
+    void theGatewayOfAnHttpApiRegistersAsItsFrontend() {
+        String server = "/v3/admin/ai/mcp?mcpName=rest";
+        String specification =
+                "{'name':'rest','version':'1','protocol':'http','remoteServerConfig':"
+                        + "{'frontEndpointConfigList':[{'endpointType':'REF',"
+                        + "'endpointData':{'serviceName':'gateway'}}]}}";
+        ok("POST", server + "&serverSpecification=" + encoded(specification));
+        String endpoint = "{'mcpName':'rest','address':'127.0.0.1','port':80,'type':";
+        try (RpcProbe client = clientAt("127.0.0.1")) {
+            ask(client, "McpServerEndpointRequest", endpoint + "'registerEndpoint'}");
+            assertThat(data(server).objects("frontendEndpoints")).hasSize(1);
+            assertThat(data(server).objects("backendEndpoints")).isEmpty();
+
+            ask(client, "McpServerEndpointRequest", endpoint + "'deregisterEndpoint'}");
+            assertThat(data(server).objects("frontendEndpoints")).isEmpty();
+        }
+    }
+
+    private JsonObject data(String path) {
+        return Json.parse(ok("GET", path).substring(4)).object("data").orElseThrow();
+    }
+
+    private static String encoded(String json) {
+        return URLEncoder.encode(json.replace('\'', '"'), UTF_8);
     }
 
     private String ok(String method, String path) {

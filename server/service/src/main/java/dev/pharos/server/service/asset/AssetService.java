@@ -1,6 +1,7 @@
 package dev.pharos.server.service.asset;
 
 import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
@@ -35,8 +36,11 @@ import java.util.regex.Pattern;
  * block.
  */
 public final class AssetService {
-    private static final Pattern NAME =
+    private static final Pattern SKILL_NAME =
             Pattern.compile("(?!.*\\.\\.)[\\p{L}\\p{Nd}][\\p{L}\\p{Nd}_.-]{0,63}");
+
+    /** The length of the database column for application names, which holds the key of a prompt. */
+    private static final int PROMPT_KEY_MAX = 128;
 
     private final VersionStore versions;
     private final AssetStore store;
@@ -268,14 +272,27 @@ public final class AssetService {
                 });
     }
 
-    private static String draftNumber(AssetName name, Asset asset, Draft draft) {
-        if (asset.versions().isEmpty() && !NAME.matcher(name.name()).matches()) {
+    /** A skill has stricter rules than a prompt, because its name becomes a folder on clients. */
+    private static void requireValid(AssetName name) {
+        if (name.kind() == Kind.PROMPT) {
+            Optional<Phrase> expected =
+                    AllowedCharacters.LETTERS.expected(name.name(), PROMPT_KEY_MAX);
+            if (expected.isPresent()) {
+                throw FaultException.invalid("promptKey", name.name(), expected.get());
+            }
+        } else if (!SKILL_NAME.matcher(name.name()).matches()) {
             throw FaultException.invalid(
                     "name",
                     name.name(),
                     new Phrase(
                             "at most 64 letters, digits, '-', '_' and single dots,"
                                     + " beginning with a letter or a digit"));
+        }
+    }
+
+    private static String draftNumber(AssetName name, Asset asset, Draft draft) {
+        if (asset.versions().isEmpty()) {
+            requireValid(name);
         }
         if (asset.draft().isPresent() && !draft.replaces()) {
             throw FaultException.failedPrecondition(

@@ -6,14 +6,24 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.regex.Pattern;
 
-/** The version numbers of skills and prompts, such as {@code 1.2.3} or {@code v2}. */
+/**
+ * The version numbers of skills and prompts, such as {@code 1.2.3}, {@code 1.2.3-rc.1} or {@code
+ * v2}.
+ */
 public final class VersionNumbers {
-    private static final Pattern VALID = Pattern.compile("(\\d{1,9}\\.\\d{1,9}\\.|v)\\d{1,9}");
+    private static final Pattern VALID =
+            Pattern.compile(
+                    "[vV]\\d{1,9}|[vV]?\\d{1,9}(\\.\\d{1,9}){2}(-\\p{Alnum}[\\p{Alnum}.]{0,57})?");
     private static final Pattern DIGITS = Pattern.compile("\\d{1,18}");
 
-    /** Orders versions by their numbers, so that 1.10.0 comes after 1.9.0. */
+    /**
+     * Orders versions by their numbers, so that 1.10.0 comes after 1.9.0. A pre-release comes
+     * before its release. Pre-releases are in alphabetical order, as in Nacos.
+     */
     static final Comparator<String> ORDER =
-            Comparator.comparing(VersionNumbers::parts, Arrays::compare);
+            Comparator.comparing(VersionNumbers::parts, Arrays::compare)
+                    .thenComparing(number -> !number.contains("-"))
+                    .thenComparing(Comparator.naturalOrder());
 
     private VersionNumbers() {}
 
@@ -42,11 +52,17 @@ public final class VersionNumbers {
 
     private static String increased(String number) {
         long[] parts = parts(number);
-        return number.replaceFirst("\\d+$", Long.toString(parts[parts.length - 1] + 1));
+        return release(number).replaceFirst("\\d+$", Long.toString(parts[parts.length - 1] + 1));
+    }
+
+    /** Returns a version without the suffix of a pre-release. */
+    private static String release(String number) {
+        int dash = number.indexOf('-');
+        return dash < 0 ? number : number.substring(0, dash);
     }
 
     private static long[] parts(String number) {
-        return DIGITS.matcher(number)
+        return DIGITS.matcher(release(number))
                 .results()
                 .mapToLong(one -> Long.parseLong(one.group()))
                 .toArray();

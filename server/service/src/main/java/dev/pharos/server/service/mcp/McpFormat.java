@@ -1,6 +1,7 @@
 package dev.pharos.server.service.mcp;
 
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.ServiceName;
 import java.util.Optional;
 
 /**
@@ -24,6 +25,12 @@ public interface McpFormat {
 
     /** Returns the JSON for a version of the server with this id. */
     String text(String id, McpSpecification specification);
+
+    /**
+     * Returns the service of the gateways that offer a plain HTTP API as an MCP server. Returns
+     * empty if the version has another protocol, or names no such service.
+     */
+    Optional<ServiceName> gateways(Namespace namespace, McpSpecification specification);
 
     /**
      * Returns the JSON of a version for a copy in this namespace. Any other text stays unchanged.

@@ -31,6 +31,7 @@ import java.util.function.Predicate;
 public final class McpService {
     private final VersionStore versions;
     private final McpStore store;
+    private final McpFormat format;
     private final VersionEndpoints endpoints;
     private final McpVersionWriter writer;
 
@@ -82,6 +83,7 @@ public final class McpService {
             McpFormat format) {
         this.versions = versions;
         this.store = new McpStore(versions, format);
+        this.format = format;
         this.endpoints = endpoints;
         this.writer = new McpVersionWriter(versions, access, store, endpoints);
     }
@@ -224,12 +226,13 @@ public final class McpService {
             Optional<String> version,
             Instance.Address address) {
         McpSpecification offered = detail(client.caller(), reference, version).specification();
-        if (offered.endpoints().isEmpty()) {
+        Optional<ServiceName> at = serviceForClients(reference.namespace(), offered);
+        if (at.isEmpty()) {
             throw FaultException.notFound(
                     new Phrase("service for the endpoints of the MCP server version"),
                     offered.title());
         }
-        ServiceName service = offered.endpoints().get().service();
+        ServiceName service = at.get();
         return endpoints.register(
                 client, service, List.of(Instance.at(service, address.ip(), address.port())));
     }
@@ -244,12 +247,11 @@ public final class McpService {
         CompletionStage<Void> done = CompletableFuture.completedStage(null);
         Optional<McpServer> server = find(caller, reference);
         for (VersionKey key : server.map(one -> keys(reference, one)).orElse(List.of())) {
-            Optional<Endpoints> at =
-                    store.specification(caller, key).flatMap(McpSpecification::endpoints);
+            Optional<ServiceName> at =
+                    store.specification(caller, key)
+                            .flatMap(one -> serviceForClients(key.namespace(), one));
             if (at.isPresent()) {
-                done =
-                        done.thenCompose(
-                                _ -> endpoints.deregister(client, at.get().service(), address));
+                done = done.thenCompose(_ -> endpoints.deregister(client, at.get(), address));
             }
         }
         return done;
@@ -258,6 +260,15 @@ public final class McpService {
     /** Renews the endpoints of an HTTP client. Returns false if the client has none. Blocks. */
     public boolean renew(VersionEndpoints.HttpClient client) {
         return endpoints.renew(client);
+    }
+
+    /**
+     * Returns the service in which clients register their endpoints. For a plain HTTP API, these
+     * clients are its gateways, as in Nacos 3.
+     */
+    private Optional<ServiceName> serviceForClients(Namespace namespace, McpSpecification version) {
+        return format.gateways(namespace, version)
+                .or(() -> version.endpoints().map(Endpoints::service));
     }
 
     private static List<VersionKey> keys(Reference reference, McpServer server) {

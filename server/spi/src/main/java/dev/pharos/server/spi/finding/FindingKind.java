@@ -1043,11 +1043,12 @@ public enum FindingKind {
     NACOS_WOULD_REFUSE(
             WARNING,
             OBSERVER,
-            "clients in the namespace \"{place}\" use a value that Nacos 2.5.1 refuses, so they may"
-                    + " be misconfigured: {example}\nPharos serves these clients. The value may be"
-                    + " a placeholder that was not filled in",
-            "if the value is a mistake, correct the settings of these clients. Otherwise you need"
-                    + " to change the value only before you move to Nacos 2.5.1 or newer"),
+            "a client or a configuration in the namespace \"{place}\" uses a value"
+                    + " that Nacos 2.5.1 refuses: {example}\nPharos accepts the value. It may"
+                    + " be a placeholder that was not filled in",
+            "if the value is a mistake, correct the settings of the client, or remove"
+                    + " the configuration. Otherwise you need to change the value only before"
+                    + " you move to Nacos 2.5.1 or newer"),
     NAMESPACE_NAME_USED(
             BROKEN,
             OBSERVER,

@@ -5,6 +5,7 @@ import dev.pharos.server.service.agent.AgentEndpoint;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -106,8 +107,12 @@ final class AgentInterfaces {
                         : capabilities);
     }
 
+    /** Returns the addresses in one field. Leaves out incomplete addresses, as Nacos 3.2 does. */
     private static List<JsonObject> interfaces(JsonObject card, String name) {
-        return card.objects(name).stream().map(entry -> complete(card, entry)).toList();
+        return card.objects(name).stream()
+                .map(entry -> complete(card, entry))
+                .filter(AgentInterfaces::isComplete)
+                .toList();
     }
 
     /**
@@ -116,14 +121,18 @@ final class AgentInterfaces {
      */
     private static JsonObject complete(JsonObject card, JsonObject entry) {
         String binding =
-                entry.text(BINDING)
-                        .or(() -> entry.text(TRANSPORT))
+                filled(entry, BINDING)
+                        .or(() -> filled(entry, TRANSPORT))
                         .orElse(card.text(PREFERRED, ""));
-        return entry.with(TRANSPORT, entry.text(TRANSPORT, binding))
+        return entry.with(TRANSPORT, filled(entry, TRANSPORT).orElse(binding))
                 .with(BINDING, binding)
                 .with(
                         PROTOCOL_VERSION,
-                        entry.text(PROTOCOL_VERSION, card.text(PROTOCOL_VERSION, "")));
+                        filled(entry, PROTOCOL_VERSION).orElse(card.text(PROTOCOL_VERSION, "")));
+    }
+
+    private static Optional<String> filled(JsonObject entry, String name) {
+        return entry.text(name).filter(value -> !value.isEmpty());
     }
 
     private static boolean isComplete(JsonObject entry) {

@@ -105,6 +105,20 @@ public final class McpDocuments implements McpFormat {
     }
 
     @Override
+    public Optional<ServiceName> gateways(Namespace namespace, McpSpecification specification) {
+        JsonObject json = Json.parse(specification.description());
+        if (json.text("protocol", "").equals("http")) {
+            for (JsonObject one : json.object(REMOTE).orElse(JsonObject.EMPTY).objects(FRONTENDS)) {
+                if (one.text("endpointType", "").equalsIgnoreCase("REF")
+                        && one.members().get("endpointData") instanceof JsonObject reference) {
+                    return Optional.of(service(namespace, reference).service());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
     public String movedTo(Namespace namespace, String text) {
         return Json.read(
                         text,
