@@ -1044,7 +1044,8 @@ public enum FindingKind {
             WARNING,
             OBSERVER,
             "a client or a configuration in the namespace \"{place}\" uses a value"
-                    + " that Nacos 2.5.1 refuses: {example}\nPharos accepts the value. It may"
+                    + " that Nacos 2.5.1 refuses, so it may be a mistake:"
+                    + " {example}\nPharos accepts the value. It may"
                     + " be a placeholder that was not filled in",
             "if the value is a mistake, correct the settings of the client, or remove"
                     + " the configuration. Otherwise you need to change the value only before"
