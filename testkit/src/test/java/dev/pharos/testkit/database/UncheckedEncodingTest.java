@@ -22,6 +22,7 @@ final class UncheckedEncodingTest {
     private static final String VALID = "a\u007f\u0080é中\ud7ff\uffff😀\udbff\udfff\n\"\\";
 
     private static final String ROW = "id=2 of the table config_info";
+    private static final String VERSION = "nid=2 of the table his_config_info";
 
     @Test
     void servesAllOtherRowsAndNamesTheUnreadableOnes(@TempDir Path folder) throws Exception {
@@ -67,12 +68,7 @@ final class UncheckedEncodingTest {
                                 () ->
                                         assertThat(node.findings().now())
                                                 .extracting(Finding::cause)
-                                                .anyMatch(
-                                                        one ->
-                                                                one.contains(
-                                                                        "nid=2 of the"
-                                                                                + " table"
-                                                                                + " his_config_info")));
+                                                .anyMatch(one -> one.contains(VERSION)));
                 server.run("nacos", "UPDATE his_config_info SET src_user = ''");
                 server.run("nacos", "UPDATE config_info SET content = 'fixed' WHERE id = 2");
                 server.run("nacos", "DELETE FROM config_info WHERE id BETWEEN 3 AND 6");
