@@ -43,6 +43,7 @@ import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.edit.WriteGuard;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.service.lock.LockService;
 import dev.pharos.server.service.mcp.McpService;
 import dev.pharos.server.service.memory.MemoryMonitor;
@@ -147,7 +148,7 @@ final class PushChannelFixture implements AutoCloseable {
                         new ConfigEditor(
                                 runtime,
                                 configWriter,
-                                new EditRules(configValidator, configStateMachine, List.of()),
+                                new EditRules(configValidator, configStateMachine, Layouts.NONE),
                                 new LevelGate(MemberLevels.ALONE, state)),
                         dispatcher);
         InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);

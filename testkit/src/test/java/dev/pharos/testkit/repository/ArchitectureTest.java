@@ -249,7 +249,7 @@ final class ArchitectureTest {
                 layer(SERVICE_WEBHOOK).mayUse(SERVICE_SHARED),
                 layer(SERVICE_ACCOUNT).mayUse(SERVICE_LAYOUT, SERVICE_SHARED),
                 layer(SERVICE_CONFIG).mayUse(SERVICE_LAYOUT, SERVICE_MEMORY, SERVICE_SHARED),
-                layer(SERVICE_ENCRYPTION).mayUse(SERVICE_SHARED),
+                layer(SERVICE_ENCRYPTION).mayUse(SERVICE_LAYOUT, SERVICE_SHARED),
                 layer(SERVICE_REVIEW).mayUse(SERVICE_LAYOUT, SERVICE_CONFIG, SERVICE_SHARED),
                 layer(SERVICE_NAMING).mayUse(SERVICE_MEMORY, SERVICE_SHARED),
                 layer(SERVICE_LINK)

@@ -13,6 +13,7 @@ import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.service.encryption.EncryptionService;
 import dev.pharos.server.service.encryption.EncryptionWorker;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -24,6 +25,12 @@ import java.util.List;
 public record EncryptionEndpoints(
         EncryptionService encryption, boolean hasDatabase, Runnable linkCheck)
         implements Endpoints {
+    private static final Phrase EXPOSED =
+            new Phrase(
+                    "these configurations belong to an object named cipher-*, but"
+                            + " cannot be encrypted: {names}. Run pharos doctor to see what to"
+                            + " do");
+
     private static final Param<Boolean> LOCAL =
             text("local")
                     .about(
@@ -115,13 +122,18 @@ public record EncryptionEndpoints(
      */
     private Phrase troubleNow(EncryptionView view) {
         List<ConfigKey> others = encryption.unconverted(view);
-        if (others.isEmpty()) {
-            return EncryptionWorker.troubleOf(view);
+        List<ConfigKey> exposed = view.key().isEmpty() ? List.of() : encryption.exposed();
+        List<Phrase> troubles = new ArrayList<>();
+        if (!others.isEmpty()) {
+            troubles.add(describeUnconverted(view).with("names", ConfigKey.brief(others)));
         }
-        Phrase now = describeUnconverted(view).with("names", ConfigKey.brief(others));
-        return view.trouble().isEmpty()
-                ? now
-                : Phrase.clauses(List.of(now, EncryptionWorker.troubleOf(view)));
+        if (!exposed.isEmpty()) {
+            troubles.add(EXPOSED.with("names", ConfigKey.briefPhrase(exposed)));
+        }
+        if (!view.trouble().isEmpty()) {
+            troubles.add(EncryptionWorker.troubleOf(view));
+        }
+        return Phrase.clauses(troubles);
     }
 
     private static Phrase describeUnconverted(EncryptionView view) {

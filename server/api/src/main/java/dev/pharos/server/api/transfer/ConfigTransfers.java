@@ -75,10 +75,12 @@ public final class ConfigTransfers {
             ConfigSearch search,
             boolean isSecondForm) {
         Page.Request all = new Page.Request(1, Integer.MAX_VALUE);
-        List<Configuration> chosen =
+        List<Configuration> selected =
                 ids.isEmpty()
                         ? configs.search(caller, search, all).items()
-                        : withAllParts(caller, ids, namespaceOfIds);
+                        : findAll(caller, ids, namespaceOfIds);
+        List<Configuration> chosen =
+                Stream.concat(selected.stream(), lackingParts(caller, selected)).toList();
         String name = "nacos_config_export_" + STAMP.format(Instant.now()) + ".zip";
         List<GrayName> leftOut = new ArrayList<>();
         chosen.forEach(config -> leftOut.addAll(grays(caller, config)));
@@ -102,14 +104,12 @@ public final class ConfigTransfers {
                 .toList();
     }
 
-    private List<Configuration> withAllParts(
+    private List<Configuration> findAll(
             Caller caller, List<Long> ids, Optional<Namespace> namespace) {
-        List<Configuration> named =
-                ids.stream()
-                        .flatMap(id -> configs.findById(caller, id).stream())
-                        .filter(config -> config.isIn(namespace))
-                        .toList();
-        return Stream.concat(named.stream(), lackingParts(caller, named)).toList();
+        return ids.stream()
+                .flatMap(id -> configs.findById(caller, id).stream())
+                .filter(config -> config.isIn(namespace))
+                .toList();
     }
 
     /**

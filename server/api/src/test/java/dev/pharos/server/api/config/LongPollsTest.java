@@ -33,6 +33,7 @@ import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.edit.WriteGuard;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.client.PushChannel;
@@ -86,7 +87,7 @@ final class LongPollsTest {
                                             new FindingRegistry(), () -> StateMemoryLimits.NONE),
                                     new AccessControl(() -> AccessView.EMPTY),
                                     WriteGuard.NONE),
-                            new EditRules(new ConfigValidator(1_000), stateMachine, List.of()),
+                            new EditRules(new ConfigValidator(1_000), stateMachine, Layouts.NONE),
                             new LevelGate(
                                     MemberLevels.ALONE,
                                     new StateMachines(

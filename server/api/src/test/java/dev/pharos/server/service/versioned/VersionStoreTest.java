@@ -35,6 +35,7 @@ import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.edit.WriteGuard;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.service.mcp.McpService;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
@@ -112,7 +113,7 @@ final class VersionStoreTest {
                                 new ConfigEditor(
                                         runtime,
                                         writer,
-                                        new EditRules(validator, configs, List.of()),
+                                        new EditRules(validator, configs, Layouts.NONE),
                                         gate),
                                 dispatcher));
         var names = new NamingValidator(1000);

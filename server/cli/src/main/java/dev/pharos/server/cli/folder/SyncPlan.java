@@ -7,6 +7,7 @@ import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.json.ai.JsonLayouts;
 import dev.pharos.server.api.review.Edit;
 import dev.pharos.server.cli.change.ContentFile;
 import dev.pharos.server.cli.change.ForceOption;
@@ -281,7 +282,9 @@ public final class SyncPlan {
         // An unchanged file is not decoded. The decoder rejects text that looks like binary data,
         // but such text may have been pulled from the server.
         boolean isPulled = Arrays.equals(bytes, before.getBytes(UTF_8));
-        String saved = isPulled ? before : decoder.decodeOneOfMany(file.toString(), bytes);
+        String decoded = isPulled ? before : decoder.decodeOneOfMany(file.toString(), bytes);
+        // The file of an MCP server may come from another namespace.
+        String saved = JsonLayouts.ALL.copied(key, decoded, Optional.empty());
         boolean isSame = now.isPresent() && EditorText.isSame(before, saved);
         String after = isSame ? before : EditorText.like(before, saved);
         if (!after.equals(saved)) {

@@ -50,7 +50,7 @@ public final class Comparison {
             keys.addAll(here.md5s(namespace).keySet());
             Set<ConfigKey> unclear = there.unclear(namespace).keySet();
             keys.addAll(unclear);
-            keys.removeIf(key -> Importer.NAMES.key(key).isPresent());
+            keys.removeIf(key -> ConfigImporter.NAMES.key(key).isPresent());
             compared += keys.size();
             ParallelTasks.forEach(
                     keys,
@@ -83,7 +83,7 @@ public final class Comparison {
                         .with("configurations", compared)
                         .with("differences", differences.size()));
         if (!grayFailure.isEmpty()) {
-            format.note(Importer.GRAYS_HIDDEN.with("reason", grayFailure));
+            format.note(ConfigImporter.GRAYS_HIDDEN.with("reason", grayFailure));
         }
     }
 

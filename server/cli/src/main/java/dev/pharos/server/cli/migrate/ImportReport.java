@@ -106,6 +106,11 @@ public final class ImportReport {
         open.put(name, reason);
     }
 
+    /** Returns whether an object is listed as not imported. */
+    synchronized boolean isOpen(Phrase name) {
+        return open.containsKey(name);
+    }
+
     private int count(Kind kind, ImportResult result) {
         return counts.getOrDefault(new Count(kind, result), 0);
     }

@@ -206,10 +206,7 @@ final class ChangeCommandsTest {
     void pullAndSyncLeaveSkillsAlone() throws IOException {
         at.as("admin", "namespace create skilled").exits(0);
         ann("config put a % --namespace skilled --group g", write("plain", "1")).exits(0);
-        ann(
-                        "config put skill_index.json % --namespace skilled --group skill_pdf",
-                        write("index", "{}"))
-                .exits(0);
+        at.publish("skilled", "skill_pdf", "skill_index.json", "{}");
         Path root = folder.resolve("skilled");
         ann("config pull % --namespace skilled", root).exits(0);
         assertThat(root.resolve("skill_pdf")).doesNotExist();

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.services;
 
+import dev.pharos.server.api.json.ai.JsonLayouts;
 import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.account.AccountLog;
@@ -10,6 +11,7 @@ import dev.pharos.server.service.account.AuditService;
 import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.service.account.MissingRightsLog;
 import dev.pharos.server.service.account.SessionTokens;
+import dev.pharos.server.service.account.SettingChanges;
 import dev.pharos.server.service.account.TokenVerifier;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommandLog;
@@ -47,6 +49,10 @@ public record AccountServices(
                 new TokenVerifier(accountLog, sessions, apiTokens),
                 missingRights,
                 new AccountService(accountLog, access, logins),
-                new AuditService(accountLog, gate.state().configs(), access));
+                new AuditService(
+                        accountLog,
+                        gate.state().configs(),
+                        access,
+                        new SettingChanges(gate.state().configs(), JsonLayouts.ALL)));
     }
 }

@@ -7,25 +7,23 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.server.api.json.ai.AgentDocuments;
 import dev.pharos.server.api.json.ai.AssetDocuments;
+import dev.pharos.server.api.json.ai.JsonLayouts;
 import dev.pharos.server.api.json.ai.McpDocuments;
 import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.service.agent.AgentLayout;
 import dev.pharos.server.service.agent.AgentService;
-import dev.pharos.server.service.asset.AssetLayout;
 import dev.pharos.server.service.asset.AssetService;
 import dev.pharos.server.service.config.ConfigService;
-import dev.pharos.server.service.config.DamageCheck;
+import dev.pharos.server.service.config.InternalConfigCheck;
 import dev.pharos.server.service.config.OversizeConfigs;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.namespace.CapacityService;
 import dev.pharos.server.service.config.namespace.NamespaceService;
-import dev.pharos.server.service.mcp.McpLayout;
 import dev.pharos.server.service.mcp.McpService;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
@@ -44,7 +42,6 @@ import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
-import java.util.List;
 
 /** The application services that all client APIs share. */
 public record NodeServices(
@@ -94,15 +91,8 @@ public record NodeServices(
                         guard);
         memory.addCheck(
                 new OversizeConfigs(configValidator, configState, memory.findings())::check);
-        EditRules rules =
-                new EditRules(
-                        configValidator,
-                        configState,
-                        List.of(
-                                new AssetLayout(new AssetDocuments()),
-                                new McpLayout(new McpDocuments()),
-                                new AgentLayout(new AgentDocuments())));
-        memory.addCheck(new DamageCheck(rules.internal(), memory.findings())::check);
+        EditRules rules = new EditRules(configValidator, configState, JsonLayouts.ALL);
+        memory.addCheck(new InternalConfigCheck(rules.internal(), memory.findings())::check);
         ConfigEditor editor = new ConfigEditor(runtime, configLog, rules, gate);
         ConfigService configService = new ConfigService(editor, dispatcher);
         NamespaceService namespaces = new NamespaceService(runtime, configLog, configState, naming);

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.asset;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +9,7 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +72,7 @@ final class WholeSkillTest {
     @Test
     void exportOfOneFileContainsTheWholeSkill() throws Exception {
         assertThat(exportAndImport("ids=" + id("a.md"))).contains("\"succCount\":4");
+        assertThat(exportAndImport("dataId=a.md")).contains("\"succCount\":4");
     }
 
     @Test
@@ -81,7 +84,7 @@ final class WholeSkillTest {
 
     @Test
     void importsNoIndexWithoutItsFiles() throws Exception {
-        assertThat(exportAndImport("groupName=skill_pdf"))
+        assertThat(importOnly("skill_pdf", "skill_index.json"))
                 .contains("\"succCount\":0", "skill pdf needs");
         assertThat(download("test")).startsWith("404 ");
     }
@@ -89,7 +92,7 @@ final class WholeSkillTest {
     @Test
     void importsNoFileIntoAPublishedVersion() throws Exception {
         publish("test", "pdf", "of the target");
-        assertThat(exportAndImport("dataId=a.md"))
+        assertThat(importOnly(GROUP, "a.md"))
                 .contains("\"succCount\":0", "a published version of skill pdf");
         assertThat(download("test")).contains("of the target");
     }
@@ -139,6 +142,27 @@ final class WholeSkillTest {
     }
 
     @Test
+    void editOfTheStateMakesNothingPublic() {
+        String state = URLEncoder.encode(node.read("skill_pdf", "pharos_state.json"), UTF_8);
+        node.answer("PUT", SKILLS + "/scope", "skillName=pdf&scope=PRIVATE");
+        String put = "group=skill_pdf&dataId=pharos_state.json&keep=desc&content=" + state;
+
+        assertThat(node.answer("POST", "/v1/cs/configs", put))
+                .contains("would make skill pdf public");
+        assertThat(index("public")).doesNotContain("pdf");
+    }
+
+    @Test
+    void auditTrailNamesEachChangedSetting() {
+        node.answer("POST", SKILLS + "/offline", "skillName=pdf&version=0.0.1");
+
+        assertThat(node.answer("GET", "/v3/console/ops/audit", ""))
+                .containsOnlyOnce("skill pdf: change namespace=public scope=PUBLIC\"")
+                .containsOnlyOnce("change namespace=public label:latest=0.0.1 version:0.0.1=online")
+                .containsOnlyOnce("change namespace=public label:latest=- version:0.0.1=offline");
+    }
+
+    @Test
     void rollbackOfARequestMakesNothingPublic() throws Exception {
         publish("test", "pdf", "private");
         String requests = "/v3/admin/ops/request";
@@ -153,16 +177,19 @@ final class WholeSkillTest {
     }
 
     @Test
-    void reportsADamagedSkillAndServesTheOthers() throws Exception {
+    void reportsDamageAndExposedSecretsAndServesTheOtherSkills() throws Exception {
         publish("public", "intact", "x");
         node.answer("PUT", SKILLS + "/scope", "skillName=intact&scope=PUBLIC");
         node.answer("DELETE", CONFIGS + "?dataId=a.md&groupName=" + GROUP, "");
+        String secret = "{\"name\":\"cipher-a\",\"protocol\":\"stdio\",\"version\":\"1\"}";
+        assertThat(node.answer("POST", "/v3/admin/ai/mcp", "serverSpecification=" + secret))
+                .startsWith("200 ");
 
         assertThat(index("public")).contains("intact").doesNotContain("pdf");
         await().untilAsserted(
                         () ->
                                 assertThat(node.answer("GET", "/actuator/health", ""))
-                                        .contains("ai-entry-damaged"));
+                                        .contains("ai-entry-damaged", "ai-entry-in-clear"));
     }
 
     @ParameterizedTest
@@ -234,6 +261,11 @@ final class WholeSkillTest {
                 "POST",
                 CONFIGS + "/clone?namespaceId=test&policy=OVERWRITE",
                 "[" + selected.replace('\'', '"') + "]");
+    }
+
+    private String importOnly(String group, String dataId) throws Exception {
+        byte[] zip = SkillEndpointsTest.zip(Map.of(group + "/" + dataId, node.read(group, dataId)));
+        return node.upload(CONFIGS + "/import?namespaceId=test&policy=OVERWRITE", zip).body();
     }
 
     private String exportAndImport(String query) throws Exception {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +28,11 @@ import java.util.stream.Stream;
  * <p>At most the last {@value #SHOWN_MAX} changes are shown. The class is thread-safe. Each call
  * scans both sources, so it can be slow.
  */
-public record AuditService(AccountLog accounts, ConfigStateMachine configs, AccessControl access) {
+public record AuditService(
+        AccountLog accounts,
+        ConfigStateMachine configs,
+        AccessControl access,
+        SettingChanges settings) {
     private static final int SHOWN_MAX = 5_000;
 
     /**
@@ -92,10 +97,12 @@ public record AuditService(AccountLog accounts, ConfigStateMachine configs, Acce
     public List<Change> changes(Caller caller, Filter filter) {
         access.requireAdmin(caller, new Phrase("the audit trail"));
 
+        Function<HistoryRow, String> changed = settings.reader();
         Stream<Change> ofConfigs =
                 filter.subject().equals("others")
                         ? Stream.empty()
-                        : HistoryAction.of(configs.historyRows()).map(AuditService::change);
+                        : HistoryAction.of(configs.historyRows())
+                                .map(action -> change(action, changed));
         Stream<Change> others =
                 filter.subject().equals("configs")
                         ? Stream.empty()
@@ -148,12 +155,12 @@ public record AuditService(AccountLog accounts, ConfigStateMachine configs, Acce
                 Phrase.decode(entry.stored()));
     }
 
-    private static Change change(HistoryAction action) {
+    private static Change change(HistoryAction action, Function<HistoryRow, String> settings) {
         HistoryRow row = action.newest();
         return new Change(
                 "history-" + row.number(),
                 row.changed().atMillis(),
                 row.changed().author(),
-                action.describe());
+                action.describe(settings));
     }
 }

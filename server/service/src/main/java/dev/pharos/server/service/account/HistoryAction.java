@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -98,7 +100,16 @@ record HistoryAction(List<HistoryRow> rows) {
         return rows.getFirst();
     }
 
-    Phrase describe() {
+    /** Describes the action. {@code settings} returns the settings that a row has changed. */
+    Phrase describe(Function<HistoryRow, String> settings) {
+        String changed =
+                owner(newest()).isEmpty()
+                        ? ""
+                        : rows.stream().map(settings).collect(Collectors.joining());
+        return changed.isEmpty() ? describe() : describe().plus(changed);
+    }
+
+    private Phrase describe() {
         HistoryRow row = newest();
         boolean isOfState = AssetName.isPart(row.key()) && !AssetName.isFile(row.key());
         if (rows.size() == 1 && !isOfState) {

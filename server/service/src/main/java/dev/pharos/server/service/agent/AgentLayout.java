@@ -4,6 +4,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.review.ConfigChange.Version;
 import dev.pharos.server.service.layout.Layout;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -29,5 +30,15 @@ public record AgentLayout(AgentFormat format) implements Layout {
     @Override
     public boolean mayStore(ConfigKey key) {
         return List.of(AgentName.INDEXES, AgentName.CARDS).contains(key.group());
+    }
+
+    @Override
+    public boolean storesSettings(ConfigKey key) {
+        return key.group().equals(AgentName.INDEXES);
+    }
+
+    @Override
+    public Optional<Map<String, String>> settings(String text) {
+        return format.agent(text).map(agent -> agent.versions().settings());
     }
 }

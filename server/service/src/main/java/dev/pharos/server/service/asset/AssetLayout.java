@@ -5,6 +5,7 @@ import dev.pharos.core.review.ConfigChange.Version;
 import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.service.layout.Layout;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -80,17 +81,22 @@ public record AssetLayout(AssetFormat format) implements Layout {
     /** Makes the copy of a public skill private, unless it replaces a public skill. */
     @Override
     public String copied(ConfigKey destination, String text, Optional<Version> replaced) {
-        if (!AssetName.isPart(destination)
-                || AssetName.isFile(destination)
-                || replaced.filter(one -> one.content().isReadable())
-                        .flatMap(one -> publicState(one.content().text()))
-                        .isPresent()) {
+        if (!makesPublic(destination, text, replaced)) {
             return text;
         }
         return publicState(text)
                 .map(state -> state.withDetails(one -> one.withScope(Asset.Scope.PRIVATE)))
                 .map(format::text)
                 .orElse(text);
+    }
+
+    @Override
+    public boolean makesPublic(ConfigKey key, String text, Optional<Version> replaced) {
+        return AssetName.isState(key)
+                && publicState(text).isPresent()
+                && replaced.filter(one -> one.content().isReadable())
+                        .flatMap(one -> publicState(one.content().text()))
+                        .isEmpty();
     }
 
     private Optional<Asset> publicState(String text) {
@@ -101,5 +107,26 @@ public record AssetLayout(AssetFormat format) implements Layout {
     @Override
     public boolean mayStore(ConfigKey key) {
         return AssetName.isPart(key);
+    }
+
+    @Override
+    public boolean storesSettings(ConfigKey key) {
+        return AssetName.isState(key);
+    }
+
+    @Override
+    public Optional<Map<String, String>> settings(String text) {
+        return format.read(text, Asset.class).map(AssetLayout::settings);
+    }
+
+    private static Map<String, String> settings(Asset asset) {
+        Map<String, String> settings = new TreeMap<>();
+        settings.put("scope", asset.details().scope().name());
+        settings.put("enabled", String.valueOf(asset.details().enable()));
+        asset.labels().forEach((label, number) -> settings.put("label:" + label, number));
+        for (Asset.Version one : asset.versions()) {
+            settings.put("version:" + one.version(), one.status().name().toLowerCase(Locale.ROOT));
+        }
+        return settings;
     }
 }

@@ -21,7 +21,6 @@ import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.InternalConfigs;
-import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.StageFailures;
@@ -165,11 +164,10 @@ public final class ConfigService {
     public CompletionStage<Void> patchWithoutDamage(
             Caller caller, ConfigEdit.Patch patch, ConfigEditor.Options options) {
         Optional<ConfigChange.Version> before =
-                stateMachine
-                        .formal(patch.key())
-                        .filter(one -> InternalConfig.is(one) && one.content().isReadable())
-                        .map(ConfigChange.Version::of);
-        if (before.isEmpty()) {
+                stateMachine.formal(patch.key()).map(ConfigChange.Version::of);
+
+        if (!internal().mayBePart(patch.key())
+                || before.filter(one -> !one.content().isReadable()).isPresent()) {
             return editor.write(caller, patch, options);
         }
         log.access().requireWrite(caller, patch.key());

@@ -4,6 +4,7 @@ import static dev.pharos.server.spi.StageFailures.await;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.Configuration;
 import dev.pharos.core.encryption.EncryptionCommand;
 import dev.pharos.core.encryption.EncryptionView;
 import dev.pharos.core.encryption.EncryptionView.NodeKeys;
@@ -11,6 +12,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.CommandWriter;
+import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
@@ -94,6 +96,16 @@ public record EncryptionService(
         return configs.storedCiphers().values().stream()
                 .filter(config -> !hasForm(config, view.key()))
                 .map(ConfigView::key)
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the parts of secret objects that cannot be encrypted. Scans all configurations. */
+    public List<ConfigKey> exposed() {
+        return configs.namespacesInUse().stream()
+                .flatMap(namespace -> configs.formal(namespace).byId().values().stream())
+                .filter(InternalConfig::isExposedSecret)
+                .map(Configuration::key)
                 .sorted()
                 .toList();
     }

@@ -23,6 +23,7 @@ public record AssetName(Kind kind, Namespace namespace, String name) {
     private static final String PROMPT_GROUP = "nacos-ai-prompt";
     private static final String SKILL_INDEX = "skill_index.json";
     private static final String SKILL_STATE = "pharos_state.json";
+    private static final String PROMPT_STATE = ".state";
     private static final String ENCODED = "enc.";
     private static final String HASHED = "sha256.";
     private static final int GROUP_MAX = 128;
@@ -75,6 +76,15 @@ public record AssetName(Kind kind, Namespace namespace, String name) {
                 : isPart(key) && versionAt(key).isPresent();
     }
 
+    /** Returns whether a key is the {@link #state} of any skill or prompt. */
+    public static boolean isState(ConfigKey key) {
+        return isPart(key)
+                && !isFile(key)
+                && (key.group().equals(PROMPT_GROUP)
+                        ? key.dataId().endsWith(PROMPT_STATE)
+                        : key.dataId().equals(SKILL_STATE));
+    }
+
     private static boolean isHashed(String group) {
         return group.startsWith(SKILLS + HASHED) || group.startsWith(PROMPTS + HASHED);
     }
@@ -96,7 +106,7 @@ public record AssetName(Kind kind, Namespace namespace, String name) {
 
     /** Returns the key of the state that Nacos keeps in its own tables, such as the draft. */
     public ConfigKey state() {
-        return head(SKILL_STATE, ".state");
+        return head(SKILL_STATE, PROMPT_STATE);
     }
 
     /** Returns the key of one file of a version. */

@@ -56,6 +56,15 @@ public record InternalConfig(Kind kind, String name) {
         return of(config).isPresent();
     }
 
+    /**
+     * Returns whether a configuration belongs to an object named {@code cipher-*}, but cannot be
+     * encrypted. Only the key marks a content as secret, and some keys do not contain the name.
+     */
+    public static boolean isExposedSecret(Configuration config) {
+        return !config.key().isCipher()
+                && of(config).filter(owner -> owner.name.startsWith(ConfigKey.CIPHER)).isPresent();
+    }
+
     /** Returns how to change or remove the whole object. */
     public Phrase remedy() {
         String path =

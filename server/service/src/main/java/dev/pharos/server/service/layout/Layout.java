@@ -3,6 +3,7 @@ package dev.pharos.server.service.layout;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.review.ConfigChange.Version;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -33,11 +34,25 @@ public interface Layout {
         return text;
     }
 
+    /** Returns whether replacing a version with this text would make a private object public. */
+    default boolean makesPublic(ConfigKey key, String text, Optional<Version> replaced) {
+        return false;
+    }
+
+    /** Returns whether this key stores the settings of an object. See {@link #settings}. */
+    boolean storesSettings(ConfigKey key);
+
+    /**
+     * Returns the values that the audit trail names when they change, such as the scope and the
+     * labels.
+     */
+    Optional<Map<String, String>> settings(String text);
+
     /** Returns whether a key can belong to this layout. The metadata decides whether it does. */
     boolean mayStore(ConfigKey key);
 
     /** Returns whether two different keys of one name show that two objects have this name. */
-    default boolean areRivals(ConfigKey one, ConfigKey other) {
+    default boolean areNamesakes(ConfigKey one, ConfigKey other) {
         return false;
     }
 }

@@ -5,6 +5,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.review.ConfigChange.Version;
 import dev.pharos.server.service.layout.Layout;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -59,12 +60,22 @@ public record McpLayout(McpFormat format) implements Layout {
                 .contains(key.group());
     }
 
+    @Override
+    public boolean storesSettings(ConfigKey key) {
+        return key.group().equals(McpStore.LISTS);
+    }
+
+    @Override
+    public Optional<Map<String, String>> settings(String text) {
+        return format.server(text).map(server -> server.versions().settings());
+    }
+
     /**
      * The keys of a server contain its id, which differs between the namespaces that have created a
      * server with this name.
      */
     @Override
-    public boolean areRivals(ConfigKey one, ConfigKey other) {
+    public boolean areNamesakes(ConfigKey one, ConfigKey other) {
         return one.group().equals(McpStore.LISTS) && other.group().equals(McpStore.LISTS);
     }
 }

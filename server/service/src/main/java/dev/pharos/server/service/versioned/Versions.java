@@ -2,7 +2,9 @@ package dev.pharos.server.service.versioned;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The list of versions of an MCP server or an agent.
@@ -31,6 +33,13 @@ public record Versions<V extends Versions.Entry>(String latest, List<V> all) {
 
     public List<String> numbers() {
         return all.stream().map(Entry::number).toList();
+    }
+
+    /** Returns the latest version and all versions, under their names in the audit trail. */
+    public Map<String, String> settings() {
+        Map<String, String> settings = new TreeMap<>(Map.of("latest", latest));
+        numbers().forEach(number -> settings.put("version:" + number, "online"));
+        return settings;
     }
 
     /**

@@ -28,6 +28,7 @@ import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.edit.WriteGuard;
 import dev.pharos.server.service.config.namespace.NamespaceService;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.NamingWriter;
@@ -79,7 +80,7 @@ final class RetentionJobTest {
                     new ConfigEditor(
                             runtime,
                             configWriter,
-                            new EditRules(new ConfigValidator(1000), stateMachine, List.of()),
+                            new EditRules(new ConfigValidator(1000), stateMachine, Layouts.NONE),
                             new LevelGate(
                                     MemberLevels.ALONE,
                                     new StateMachines(naming, stateMachine, List.of()))),

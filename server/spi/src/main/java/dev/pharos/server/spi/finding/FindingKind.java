@@ -569,10 +569,19 @@ public enum FindingKind {
     AI_ENTRY_DAMAGED(
             WARNING,
             CLUSTER,
-            "{name} is damaged, because its configuration {key} is missing or invalid.\n"
-                    + "Damaged skills, prompts, MCP servers and agents: {count}",
-            "roll that configuration back in its history. Or delete the damaged"
-                    + " version on the console's page AI registry"),
+            "some skills, prompts, MCP servers or agents are damaged ({count}),"
+                    + " because a configuration is missing or invalid.\nThe first are: {names}",
+            "roll the named configuration back in its history.\nOr delete the whole"
+                    + " object on the console's page AI registry, and publish it again"),
+    AI_ENTRY_IN_CLEAR(
+            WARNING,
+            CLUSTER,
+            "some skills, prompts, MCP servers or agents named cipher-* cannot be"
+                    + " encrypted ({count}), because their configurations do not have that"
+                    + " prefix.\nThe first are: {names}",
+            "publish a skill or prompt under a shorter name, and delete the old skill"
+                    + " or prompt.\nMove the secrets of an MCP server or an agent into a"
+                    + " configuration named cipher-*, and rename the server or agent"),
     CIPHER_IN_CLEAR(
             WARNING,
             CLUSTER,

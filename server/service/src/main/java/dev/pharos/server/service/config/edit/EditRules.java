@@ -19,10 +19,9 @@ import dev.pharos.server.service.config.edit.ConfigEdit.Replace;
 import dev.pharos.server.service.config.edit.ConfigEdit.Resolved;
 import dev.pharos.server.service.config.edit.ConfigEdit.StopGray;
 import dev.pharos.server.service.layout.AssetName;
-import dev.pharos.server.service.layout.Layout;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.spi.store.Decryption;
 import dev.pharos.server.state.ConfigStateMachine;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -33,7 +32,7 @@ import java.util.stream.Stream;
  * <p>The class is thread-safe and never blocks.
  */
 public record EditRules(
-        ConfigValidator validator, ConfigStateMachine stateMachine, List<Layout> layouts) {
+        ConfigValidator validator, ConfigStateMachine stateMachine, Layouts layouts) {
     public InternalConfigs internal() {
         return new InternalConfigs(stateMachine, layouts);
     }

@@ -10,6 +10,7 @@ import dev.pharos.core.review.ConfigChange.Version;
 import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.service.layout.Layout;
 import dev.pharos.server.service.layout.Layout.Reference;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Knows which configurations together store a skill, a prompt, an MCP server or an agent. Such an
@@ -29,7 +30,16 @@ import java.util.function.Supplier;
  *
  * <p>The class checks no permissions. It is thread-safe, and may block while it parses contents.
  */
-public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
+public record InternalConfigs(ConfigStateMachine stored, Layouts layouts) {
+    private static final Phrase DUPLICATE =
+            new Phrase("{owner} exists already with another id. To delete it first, {remedy}");
+    private static final Phrase DAMAGE =
+            new Phrase(
+                    "{owner} needs this configuration, which would be missing or invalid."
+                            + " To change or delete {owner}, {remedy}");
+    private static final Phrase DISCLOSURE =
+            new Phrase("this content would make {owner} public. To change its scope, {remedy}");
+
     /** Returns the parts of each owner in a namespace. */
     public Map<InternalConfig, List<Configuration>> in(Namespace namespace) {
         Map<InternalConfig, List<Configuration>> parts = new LinkedHashMap<>();
@@ -45,7 +55,7 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
 
     /** Returns whether this key can belong to a skill, a prompt, an MCP server or an agent. */
     public boolean mayBePart(ConfigKey key) {
-        return layouts.stream().anyMatch(layout -> layout.mayStore(key));
+        return layouts.mayStore(key);
     }
 
     /** Returns the unselected parts of each owner that has a selected part. */
@@ -75,18 +85,12 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
      * Returns the text of a copy that replaces the given version, which may be on another server.
      */
     public String copied(ConfigKey destination, String text, Optional<Version> replaced) {
-        String copy = text;
-        for (Layout layout : layouts) {
-            copy = layout.copied(destination, copy, replaced);
-        }
-        return copy;
+        return layouts.copied(destination, text, replaced);
     }
 
     /** Returns the keys that this content refers to. */
     public List<ConfigKey> listedIn(ConfigKey key, Version version) {
-        return references(key, version, this::find).orElse(List.of()).stream()
-                .map(Reference::key)
-                .toList();
+        return layouts.listedIn(key, version);
     }
 
     /** Returns the parts of one stored owner that are missing or do not parse. */
@@ -104,7 +108,7 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
         for (ConfigKey key : keys) {
             Optional<List<Reference>> listed =
                     after.apply(key)
-                            .map(version -> references(key, version, after))
+                            .map(version -> layouts.references(key, version, after))
                             .orElse(Optional.of(List.of()));
             if (listed.isEmpty()) {
                 damaged.add(key);
@@ -120,7 +124,7 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
     }
 
     /**
-     * Throws a {@code FailedPrecondition} fault if changes would damage an owner.
+     * Throws a {@code FailedPrecondition} fault if changes fail the {@link #check} of an owner.
      *
      * @param changes the new version of each configuration, or empty for a removal
      */
@@ -154,8 +158,7 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
     }
 
     /**
-     * Returns an error if changes of one owner would cause new damage. Existing damage does not
-     * count, so that it can be repaired in steps.
+     * Returns an error if changes of one owner would damage it, duplicate it, or make it public.
      */
     public Optional<Fault> check(
             InternalConfig owner,
@@ -165,19 +168,24 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
                 parts.stream()
                         .filter(part -> !Optional.empty().equals(changes.get(part.key())))
                         .toList();
-        Optional<ConfigKey> rival =
-                changes.keySet().stream().filter(key -> hasRival(key, staying)).findFirst();
-        if (rival.isPresent()) {
-            return Optional.of(
-                    new Fault.FailedPrecondition(
-                            new Phrase("configuration"),
-                            rival.get(),
-                            new Phrase(
-                                            "{owner} exists already with another id."
-                                                    + " To delete it first, {remedy}")
-                                    .with("owner", owner.phrase())
-                                    .with("remedy", owner.remedy())));
-        }
+        return refusal(
+                        owner,
+                        changes.keySet().stream().filter(key -> createsNamesake(key, staying)),
+                        DUPLICATE)
+                .or(() -> refusal(owner, newlyDamaged(parts, changes).stream(), DAMAGE))
+                .or(() -> refusal(owner, disclosing(changes), DISCLOSURE));
+    }
+
+    private static Optional<Fault> refusal(
+            InternalConfig owner, Stream<ConfigKey> causes, Phrase reason) {
+        Phrase named = reason.with("owner", owner.phrase()).with("remedy", owner.remedy());
+        return causes.findFirst()
+                .map(key -> new Fault.FailedPrecondition(new Phrase("configuration"), key, named));
+    }
+
+    /** Leaves out existing damage, so that it can be repaired in steps. */
+    private Set<ConfigKey> newlyDamaged(
+            List<Configuration> parts, Map<ConfigKey, Optional<Version>> changes) {
         Set<ConfigKey> damaged = damaged(parts, changes);
         damaged.removeAll(damaged(parts));
         // Refuses to remove an index while other parts remain. The check above misses this, because
@@ -189,61 +197,26 @@ public record InternalConfigs(ConfigStateMachine stored, List<Layout> layouts) {
                     .filter(part -> !listedIn(part.key(), Version.of(part)).isEmpty())
                     .forEach(part -> damaged.add(part.key()));
         }
-        return damaged.stream()
-                .findFirst()
-                .map(
+        return damaged;
+    }
+
+    private Stream<ConfigKey> disclosing(Map<ConfigKey, Optional<Version>> changes) {
+        return changes.keySet().stream()
+                .filter(
                         key ->
-                                new Fault.FailedPrecondition(
-                                        new Phrase("configuration"),
-                                        key,
-                                        new Phrase(
-                                                        "{owner} needs this"
-                                                                + " configuration, which would"
-                                                                + " be missing or invalid. To"
-                                                                + " change or delete {owner},"
-                                                                + " {remedy}")
-                                                .with("owner", owner.phrase())
-                                                .with("remedy", owner.remedy())));
+                                changes.getOrDefault(key, Optional.empty())
+                                        .filter(after -> makesPublic(key, after))
+                                        .isPresent());
+    }
+
+    private boolean makesPublic(ConfigKey key, Version after) {
+        return layouts.makesPublic(key, after.content().text(), find(key));
     }
 
     /** Returns whether a new configuration would create a second owner with the same name. */
-    public boolean hasRival(ConfigKey key, List<Configuration> parts) {
+    public boolean createsNamesake(ConfigKey key, List<Configuration> parts) {
         return find(key).isEmpty()
-                && layouts.stream()
-                        .anyMatch(
-                                layout ->
-                                        parts.stream()
-                                                .anyMatch(
-                                                        part -> layout.areRivals(key, part.key())));
-    }
-
-    private Optional<List<Reference>> references(
-            ConfigKey key, Version version, Function<ConfigKey, Optional<Version>> others) {
-        // A content that this node cannot decrypt has its own finding.
-        if (!version.content().isReadable()) {
-            return Optional.of(List.of());
-        }
-        List<Reference> all = new ArrayList<>();
-        for (Layout layout : layouts) {
-            Optional<List<Reference>> found = parsed(() -> layout.references(key, version, others));
-            if (found.isEmpty()) {
-                return found;
-            }
-            all.addAll(found.get());
-        }
-        return Optional.of(all);
-    }
-
-    /**
-     * Counts every failure as a content that does not parse. Anybody may store any content, and an
-     * exception in a periodic check would end the node.
-     */
-    private static <T> Optional<T> parsed(Supplier<Optional<T>> parse) {
-        try {
-            return parse.get();
-        } catch (RuntimeException _) {
-            return Optional.empty();
-        }
+                && parts.stream().anyMatch(part -> layouts.areNamesakes(key, part.key()));
     }
 
     /** Returns the stored main version of a configuration. */

@@ -260,10 +260,10 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
      */
     private Set<InternalConfig> differingOwners(Caller caller, Target target, List<Entry> entries) {
         var stored = configs.internal().in(target.namespace());
-        Predicate<Patch> hasRival =
+        Predicate<Patch> createsNamesake =
                 edit ->
                         configs.internal()
-                                .hasRival(
+                                .createsNamesake(
                                         edit.key(),
                                         InternalImport.owner(edit)
                                                 .map(stored::get)
@@ -271,7 +271,9 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
         return entries.stream()
                 .map(entry -> edit(target, entry))
                 .filter(edit -> InternalImport.owner(edit).isPresent())
-                .filter(hasRival.or(edit -> preview(caller, edit).action() == Action.OVERWRITE))
+                .filter(
+                        createsNamesake.or(
+                                edit -> preview(caller, edit).action() == Action.OVERWRITE))
                 .flatMap(edit -> InternalImport.owner(edit).stream())
                 .collect(toSet());
     }

@@ -1,0 +1,107 @@
+package dev.pharos.server.service.account;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.service.layout.Layouts;
+import dev.pharos.server.state.ConfigStateMachine;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out which settings of a skill, a prompt, an MCP server or an agent a history row has
+ * changed. It compares the contents before and after the row, so it also sees a change through
+ * Nacos' API for configurations.
+ *
+ * <p>The class is thread-safe, and blocks while it reads the history.
+ */
+public final class SettingChanges {
+    private static final int CACHED_MAX = 5_000;
+    private static final int NAMED_MAX = 6;
+
+    private final ConfigStateMachine configs;
+    private final Layouts layouts;
+
+    /** The results so far. Reading a content from a database is slow, and a row never changes. */
+    private final Map<HistoryRow, String> known = new ConcurrentHashMap<>();
+
+    public SettingChanges(ConfigStateMachine configs, Layouts layouts) {
+        this.configs = configs;
+        this.layouts = layouts;
+    }
+
+    /**
+     * Returns a function for one listing. For each row, the function returns a text such as {@code
+     * scope=PUBLIC}, or an empty string. It stops reading after the first failure, so that the
+     * audit trail stays available while the database is down.
+     */
+    Function<HistoryRow, String> reader() {
+        if (known.size() > CACHED_MAX) {
+            known.clear();
+        }
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        return row -> {
+            if (isChange(row) && !known.containsKey(row) && !hasFailed.get()) {
+                try {
+                    describe(row).ifPresent(text -> known.put(row, text));
+                } catch (FaultException _) {
+                    hasFailed.set(true);
+                }
+            }
+            return isChange(row) ? known.getOrDefault(row, "") : "";
+        };
+    }
+
+    private boolean isChange(HistoryRow row) {
+        return row.operation() == HistoryRow.Operation.UPDATE
+                && row.gray().isEmpty()
+                && layouts.storesSettings(row.key());
+    }
+
+    private Optional<String> describe(HistoryRow row) {
+        Function<ConfigContent, Optional<Map<String, String>>> parse =
+                content -> layouts.settings(row.key(), content.text());
+        var after = contentAfter(row).flatMap(parse);
+        return contentOf(row)
+                .flatMap(parse)
+                .flatMap(before -> after.map(now -> difference(before, now)));
+    }
+
+    /**
+     * A row stores the content that it has replaced. So the new content is in the next row, or it
+     * is the current content.
+     */
+    private Optional<ConfigContent> contentAfter(HistoryRow row) {
+        Optional<ConfigContent> current = configs.formal(row.key()).map(Configuration::content);
+        return configs.history(row.key()).reversed().stream()
+                .filter(next -> next.number() > row.number() && next.gray().isEmpty())
+                .findFirst()
+                .map(this::contentOf)
+                .orElse(current);
+    }
+
+    private Optional<ConfigContent> contentOf(HistoryRow row) {
+        return configs.historyRow(row.number()).map(found -> found.body().content());
+    }
+
+    private static String difference(Map<String, String> before, Map<String, String> after) {
+        Set<String> names = new TreeSet<>(before.keySet());
+        names.addAll(after.keySet());
+        names.removeIf(name -> Objects.equals(before.get(name), after.get(name)));
+        // The scope comes first, so that many changed labels cannot hide it.
+        return names.stream()
+                .sorted(Comparator.comparing(name -> name.contains(":")))
+                .limit(NAMED_MAX)
+                .map(name -> " " + name + "=" + after.getOrDefault(name, "-"))
+                .collect(Collectors.joining("", "", names.size() > NAMED_MAX ? " …" : ""));
+    }
+}
