@@ -81,6 +81,15 @@ final class LinkEditsTest {
         }
     }
 
+    private static void awaitValues(Site site, String service, String... expected) {
+        await().untilAsserted(
+                        () ->
+                                assertThat(site.instances(service))
+                                        .as(service)
+                                        .map(one -> one.weight() + " " + one.enabled())
+                                        .containsExactly(expected));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anEditOfACopyReachesTheOriginalAndDoesNotHideLaterChanges(boolean isOriginalHere) {
@@ -191,33 +200,34 @@ final class LinkEditsTest {
             own.here.instance("PATCH", "orders", 82, "enabled", "false");
             own.restartHere();
             own.line.repair();
-            own.here.awaitStatus(
-                    "old: not in sync",
-                    "clients of this cluster do not call it",
-                    "orders 127.0.0.1:82");
-            assertThat(own.there.instances("orders"))
-                    .allMatch(one -> one.enabled() && one.weight() == 1);
-            own.here.instance("PATCH", "orders", 82, "enabled", "true");
+            awaitValues(own.there, "orders", "1.0 true", "1.0 false");
             own.here.awaitStatus("old: in sync");
         }
     }
 
     @Test
-    void aStartingLinkKeepsTheEditsOfOldCopiesButNotOfEarlierInstances(@TempDir Path folder)
+    void aStartingLinkForwardsTheEditsOfOldCopiesButNotOfEarlierInstances(@TempDir Path folder)
             throws Exception {
         assumeTrue(LinkedPair.isOtherPharos(), "the persistent instances would stay on the server");
         try (LinkedPair own = new LinkedPair(folder)) {
             own.here.register("billing", 83, "", "ephemeral", "false");
             own.here.register("billing", 84, "", "ephemeral", "false");
+            own.here.register("late", 81);
             own.link();
+            own.there.awaitPorts("late", "81 from pharos");
             own.there.awaitPorts("billing", "83 from pharos", "84 from pharos");
             own.line.cut();
+            own.there.instance("PUT", "late", 81, "enabled", "false");
             own.there.instance("PUT", "billing", 83, "enabled", "false");
             own.there.instance("PUT", "billing", 84, "enabled", "false");
             own.there.instance("PUT", "billing", 84, "enabled", "true", "weight", "7");
             own.there.deregister("billing", 84);
             own.here.register("leaves", 81);
             own.here.instance("PATCH", "leaves", 81, "weight", "5");
+            // Release 0.5.0 has stored the edit of a copy in this form.
+            own.here.register("upgraded", 81);
+            own.here.instance("PATCH", "upgraded", 81, "enabled", "false", "lasting", "true");
+            own.there.register("upgraded", 81);
             own.there.register("comes", 81);
             own.there.instance("PATCH", "comes", 81, "enabled", "false");
             own.there.deregister("comes", 81);
@@ -237,9 +247,14 @@ final class LinkEditsTest {
                                         .map(Site.Listed::enabled)
                                         .containsExactly(true);
                             });
-            assertThat(own.there.instances("billing"))
-                    .map(one -> one.weight() + " " + one.enabled())
-                    .containsExactly("1.0 false", "7.0 true");
+            own.there.awaitPorts("late");
+            own.here.register("late", 81);
+            for (Site site : List.of(own.here, own.there)) {
+                awaitValues(site, "billing", "1.0 false", "7.0 true");
+                awaitValues(site, "late", "1.0 false");
+            }
+            awaitValues(own.here, "upgraded", "1.0 false");
+            awaitValues(own.there, "upgraded", "1.0 true");
         }
     }
 

@@ -1,7 +1,10 @@
 package dev.pharos.core.naming;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The metadata that marks an instance as a copy of an instance on another server.
@@ -20,6 +23,23 @@ public record CopyMark(String link, String origin) {
     public static final String VALUES_KEY = "pharos.link.values";
 
     private static final String NACOS_SYNC_KEY = "sync.instance.tag";
+
+    private static final Pattern VALUES = Pattern.compile("(\\d+\\.\\d+(?:E-?\\d+)?)/(on|off)");
+
+    /** Returns the weight and the enabled state in the format of {@link #VALUES_KEY}. */
+    public static String valuesOf(Instance instance) {
+        return instance.weight() + (instance.enabled() ? "/on" : "/off");
+    }
+
+    /** Applies a result of {@link #valuesOf} to a copy. Returns empty for any other text. */
+    public static Optional<Instance> withValues(Instance copy, String values) {
+        Matcher parts = VALUES.matcher(values);
+        return parts.matches()
+                ? Optional.of(
+                        copy.withWeight(Double.parseDouble(parts.group(1)))
+                                .withEnabled(parts.group(2).equals("on")))
+                : Optional.empty();
+    }
 
     /** Returns whether a link or nacos-sync has made this instance. */
     public static boolean isCopy(Instance instance) {

@@ -333,6 +333,11 @@ final class RemoteServer implements OtherSide {
     }
 
     @Override
+    public boolean hasOverrides() {
+        return product.hasOverrides();
+    }
+
+    @Override
     public boolean keepsMarks() {
         return product.hasOverrides() && product.pharosId().isEmpty();
     }

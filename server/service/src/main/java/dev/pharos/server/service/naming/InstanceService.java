@@ -8,6 +8,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.CopyMark;
+import dev.pharos.core.naming.CopyOverrides;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Disconnect;
 import dev.pharos.core.naming.EphemeralCommand.Register;
@@ -32,7 +33,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -249,32 +249,24 @@ public final class InstanceService {
         return appendOverride(caller, command);
     }
 
-    /**
-     * Stores an override. The override of a copy names its link, so that a starting link can tell
-     * it from the override of an earlier instance.
-     */
+    /** Stores an override, with the note of {@link CopyOverrides} if the instance is a copy. */
     private CompletionStage<Void> appendOverride(Caller caller, AdjustOverride command) {
-        String link =
+        Instance listed =
                 stateMachine
                         .view(command.service())
                         .flatMap(view -> view.find(command.target()))
-                        .map(CopyMark::linkOf)
-                        .orElse("");
-        if (link.isEmpty()) {
+                        .orElse(null);
+        if (listed == null
+                || (CopyMark.linkOf(listed).isEmpty() && command.metadata().isPresent())) {
             return writer.append(caller, command);
         }
-        NavigableMap<String, String> metadata = new TreeMap<>();
-        command.metadata().ifPresent(metadata::putAll);
-        metadata.put(CopyMark.LINK_KEY, link);
-        return writer.append(
-                caller,
-                new AdjustOverride(
-                        command.service(),
-                        command.target(),
-                        command.enabled(),
-                        command.weight(),
-                        Optional.of(metadata),
-                        command.shortLived()));
+        return stateMachine
+                .overrides(command.service())
+                .thenApply(all -> all.getOrDefault(command.target(), InstanceOverride.NONE))
+                .thenCompose(
+                        before ->
+                                writer.append(
+                                        caller, CopyOverrides.noted(command, listed, before)));
     }
 
     /** Removes everything that an operator has set for an address. */

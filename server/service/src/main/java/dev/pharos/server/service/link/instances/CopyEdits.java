@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +37,9 @@ import org.slf4j.LoggerFactory;
  * <p>A list can lag behind the writes of the link. So a value counts as an edit only if three
  * things are true: the listed value has changed, the link has not written it, and a second read
  * confirms it. On the other side, {@link WrittenValues} also shows what other nodes have written.
+ *
+ * <p>An edit from before this run of the link is forwarded if it was stored together with the
+ * values that it has replaced, and if the original still has these values.
  */
 final class CopyEdits {
     static final long NEVER = Long.MAX_VALUE;
@@ -91,11 +95,17 @@ final class CopyEdits {
         boolean isInherited;
 
         /**
-         * Whether the copy has an edit from before that time, which the link leaves alone. Nobody
-         * knows whether it was meant for the original, and undoing it could put the instance
+         * Whether the copy has an edit from before that time, which the link leaves alone. The edit
+         * may belong to an earlier instance or be outdated, but undoing it could put the instance
          * online.
          */
         boolean isKept;
+
+        /** Whether an earlier run of the link may have left an edit of this copy. */
+        boolean mayHaveEdit;
+
+        /** When the link stops waiting for the list to show its probe. */
+        long probeEndMillis = NEVER;
 
         /** Whether the override may still hold the metadata that a console has sent back. */
         boolean needsCleaning;
@@ -116,6 +126,10 @@ final class CopyEdits {
 
         boolean isPending() {
             return !pending.equals(InstanceOverride.NONE);
+        }
+
+        boolean isProbing(long nowMillis) {
+            return shown == null && probeEndMillis != NEVER && nowMillis < probeEndMillis;
         }
 
         boolean differs() {
@@ -151,22 +165,36 @@ final class CopyEdits {
     /** The addresses whose copies in the next observation are older than this run of the link. */
     private final Set<Instance.Address> inherited = new HashSet<>();
 
-    private Rival rival = Rival.NONE;
+    /** Whether this run has just replaced an earlier run, whose originals may still return. */
+    private final BooleanSupplier isResuming;
 
-    private CopyEdits(NodeRuntime runtime, ServiceName service, long settleMillis) {
+    /**
+     * The addresses that have had a copy in that time. A further copy belongs to a new instance.
+     */
+    private final Set<Instance.Address> resumed = new HashSet<>();
+
+    private Rival rival = Rival.NONE;
+    private boolean needsProbes;
+
+    private CopyEdits(
+            NodeRuntime runtime,
+            ServiceName service,
+            long settleMillis,
+            BooleanSupplier isResuming) {
+        this.isResuming = isResuming;
         this.runtime = runtime;
         this.service = service;
         this.settleMillis = settleMillis;
     }
 
     /** Watches the copies in this cluster, which lists each write at once. */
-    static CopyEdits here(NodeRuntime runtime, ServiceName service) {
-        return new CopyEdits(runtime, service, 0);
+    static CopyEdits here(NodeRuntime runtime, ServiceName service, BooleanSupplier isResuming) {
+        return new CopyEdits(runtime, service, 0, isResuming);
     }
 
     /** Watches the copies on the other side. */
-    static CopyEdits there(NodeRuntime runtime, ServiceName service) {
-        return new CopyEdits(runtime, service, LinkedService.LISTING_MILLIS);
+    static CopyEdits there(NodeRuntime runtime, ServiceName service, BooleanSupplier isResuming) {
+        return new CopyEdits(runtime, service, LinkedService.LISTING_MILLIS, isResuming);
     }
 
     /** Names copies of an earlier run of the link. Call this before the first observation. */
@@ -176,6 +204,24 @@ final class CopyEdits {
 
     synchronized void setRival(Rival now) {
         rival = now;
+    }
+
+    /**
+     * Sets whether a list can combine the entry of a new copy with the edit of an earlier instance.
+     */
+    synchronized void setNeedsProbes(boolean now) {
+        needsProbes = now;
+    }
+
+    /** Returns the copies as the link must register them now. See {@link WrittenValues#asProbe}. */
+    synchronized List<Instance> withProbes(List<Instance> wanted) {
+        long nowMillis = runtime.steadyMillis();
+        List<Instance> all = new ArrayList<>(wanted.size());
+        for (Instance one : wanted) {
+            Copy copy = copies.get(one.address());
+            all.add(copy != null && copy.isProbing(nowMillis) ? WrittenValues.asProbe(one) : one);
+        }
+        return all;
     }
 
     private static boolean isOnline(Instance instance) {
@@ -224,7 +270,7 @@ final class CopyEdits {
                 listed.stream().collect(Collectors.groupingBy(Instance::address));
         copies.values().forEach(copy -> copy.isWanted = false);
         for (Instance wanted : written) {
-            Copy copy = copies.computeIfAbsent(wanted.address(), _ -> new Copy(wanted));
+            Copy copy = copies.computeIfAbsent(wanted.address(), _ -> newCopy(wanted));
             copy.isInherited |= inherited.contains(wanted.address());
             recordWrite(copy, wanted, nowMillis);
             // While two connections of the link overlap, Nacos can list an address twice.
@@ -240,10 +286,21 @@ final class CopyEdits {
                 recordListed(copy, entries.getFirst(), nowMillis);
             }
         }
+        if (!isResuming.getAsBoolean()) {
+            resumed.clear();
+        }
         inherited.clear();
         // While the other side is unreachable, a copy expires, but its edit must still arrive.
         copies.values().removeIf(copy -> !copy.isWanted && !copy.isPending());
         copies.values().forEach(copy -> copy.isListed &= copy.isWanted);
+    }
+
+    private Copy newCopy(Instance wanted) {
+        Copy copy = new Copy(wanted);
+        copy.mayHaveEdit =
+                (isResuming.getAsBoolean() && resumed.add(wanted.address()))
+                        || inherited.contains(wanted.address());
+        return copy;
     }
 
     private void recordWrite(Copy copy, Instance wanted, long nowMillis) {
@@ -266,6 +323,23 @@ final class CopyEdits {
     private void recordListed(Copy copy, Instance listed, long nowMillis) {
         Instance before = copy.shown;
         int position = copy.unseen.stream().map(one -> isSame(one, listed)).toList().indexOf(true);
+        InstanceOverride earlier =
+                before == null ? earlierEdit(copy, listed) : InstanceOverride.NONE;
+        if (!earlier.equals(InstanceOverride.NONE)) {
+            if (!needsProbes || WrittenValues.isProbe(listed)) {
+                // Without overrides, the registration of this run may still replace the edit.
+                if (needsProbes || settleMillis == 0) {
+                    copy.unseen.clear();
+                }
+                copy.shown = listed;
+                recordEdit(copy, earlier);
+                return;
+            }
+            copy.probeEndMillis = Math.min(copy.probeEndMillis, nowMillis + LAG_MILLIS);
+            if (copy.isProbing(nowMillis)) {
+                return;
+            }
+        }
         if (before != null && isSame(before, listed)) {
             if (nowMillis - copy.writtenMillis > LAG_MILLIS && !copy.differs()) {
                 copy.unseen.clear();
@@ -295,6 +369,19 @@ final class CopyEdits {
         }
         copy.shown = listed;
         copy.confirmMillis = NEVER;
+    }
+
+    /** Returns the edit that an earlier run seems to have left in the first listing of a copy. */
+    private static InstanceOverride earlierEdit(Copy copy, Instance listed) {
+        Instance written = copy.mayHaveEdit ? WrittenValues.of(listed).orElse(listed) : listed;
+        boolean hasNewState =
+                listed.enabled() != written.enabled() && written.enabled() == copy.wanted.enabled();
+        boolean hasNewWeight =
+                listed.weight() != written.weight() && written.weight() == copy.wanted.weight();
+        return new InstanceOverride(
+                hasNewState ? Optional.of(listed.enabled()) : Optional.empty(),
+                hasNewWeight ? Optional.of(listed.weight()) : Optional.empty(),
+                new TreeMap<>());
     }
 
     /** Returns the values of a listed copy that some node of this cluster may have written. */
@@ -327,11 +414,16 @@ final class CopyEdits {
     }
 
     private void recordEdit(Copy copy, Instance before, Instance listed) {
-        copy.pending =
+        recordEdit(
+                copy,
                 new InstanceOverride(
                         toForward(copy, before, listed, Instance::enabled, copy.pending.enabled()),
                         toForward(copy, before, listed, Instance::weight, copy.pending.weight()),
-                        new TreeMap<>());
+                        new TreeMap<>()));
+    }
+
+    private static void recordEdit(Copy copy, InstanceOverride edit) {
+        copy.pending = edit;
         copy.isKept = false;
         copy.isForeign = true;
         copy.hasOverride |= copy.isPending();
@@ -341,7 +433,12 @@ final class CopyEdits {
 
     /** Returns whether the list must be read and observed again now. */
     synchronized boolean isDue(long nowMillis) {
-        return copies.values().stream().anyMatch(copy -> copy.dueMillis() <= nowMillis);
+        return copies.values().stream()
+                .anyMatch(
+                        copy ->
+                                copy.dueMillis() <= nowMillis
+                                        || (copy.isListed && copy.shown == null)
+                                        || copy.isProbing(nowMillis));
     }
 
     /**

@@ -54,6 +54,9 @@ public final class InstanceSync {
      */
     private static final int CHECK_TICKS = 5;
 
+    /** The time that applications get to register again after the link has started. */
+    private static final long RETURN_MILLIS = 60_000;
+
     /**
      * The numbers for the status of the link.
      *
@@ -87,6 +90,8 @@ public final class InstanceSync {
      */
     private volatile boolean hasCaughtUp;
 
+    private final boolean hasRunBefore;
+    private volatile long startEndMillis = Long.MAX_VALUE;
     private long ticks;
 
     public InstanceSync(
@@ -96,6 +101,11 @@ public final class InstanceSync {
         this.link = link;
         this.leads = leads;
         this.hasRival = hasRival;
+        this.hasRunBefore =
+                here.log()
+                        .find(link.get().name())
+                        .filter(one -> one.takeOverTerm() > 0)
+                        .isPresent();
         this.localCopies = new LocalCopies(here, link.get());
 
         this.imports =
@@ -117,7 +127,7 @@ public final class InstanceSync {
                 .filter(name -> !localCopies.listed(name).isEmpty())
                 .forEach(name -> imports.add(service(name).name));
         Link now = link.get();
-        if (here.log().find(now.name()).filter(one -> one.takeOverTerm() > 0).isPresent()) {
+        if (hasRunBefore) {
             // The earlier run has copied these instances. Its copies may have ended with its
             // connection.
             here.services()
@@ -145,7 +155,7 @@ public final class InstanceSync {
         Collection<Instance> written = service.importer.accepted();
         List<Instance> edited = localCopies.withOverrides(service.name, written);
         if (!service.hasObservedEdits && service.isFromStart) {
-            service.editsHere.inherit(localCopies.edited(service.name));
+            service.editsHere.inherit(localCopies.edited(service.name, hasRunBefore));
         }
         service.editsHere.observe(written, edited, runtime.steadyMillis());
         service.hasObservedEdits = true;
@@ -171,7 +181,8 @@ public final class InstanceSync {
                         name,
                         localCopies.writer(name),
                         new RemoteList(adopted, runtime.steadyMillis()),
-                        !hasCaughtUp);
+                        !hasCaughtUp,
+                        () -> hasRunBefore && runtime.steadyMillis() < startEndMillis);
         service.editsHere.inherit(CopyRules.addresses(adopted));
         return service;
     }
@@ -189,6 +200,7 @@ public final class InstanceSync {
     }
 
     public void caughtUp() {
+        startEndMillis = Math.min(startEndMillis, runtime.steadyMillis() + RETURN_MILLIS);
         hasCaughtUp = true;
     }
 

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -124,10 +125,11 @@ final class LinkedService {
             ServiceName name,
             BatchWriter importer,
             RemoteList remote,
-            boolean isFromStart) {
+            boolean isFromStart,
+            BooleanSupplier isResuming) {
         this.isFromStart = isFromStart;
-        this.editsHere = CopyEdits.here(runtime, name);
-        this.editsThere = CopyEdits.there(runtime, name);
+        this.editsHere = CopyEdits.here(runtime, name, isResuming);
+        this.editsThere = CopyEdits.there(runtime, name, isResuming);
         this.name = name;
         this.importer = importer;
         this.remote = remote;

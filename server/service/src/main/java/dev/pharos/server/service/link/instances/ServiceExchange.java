@@ -136,11 +136,16 @@ record ServiceExchange(
         List<Instance> marked = listed.stream().filter(link.exportMark()::isOn).toList();
         var refused =
                 session.other.writeCopies(
-                        service.name, wanted, listed, findLeftovers(wanted, marked), leads);
+                        service.name,
+                        service.editsThere.withProbes(wanted),
+                        listed,
+                        findLeftovers(wanted, marked),
+                        leads);
         if (!service.hasObservedEditsThere) {
             service.editsThere.inherit(CopyRules.addresses(marked));
             service.hasObservedEditsThere = true;
         }
+        service.editsThere.setNeedsProbes(session.other.hasOverrides());
         service.editsThere.setRival(rival());
         service.editsThere.observe(
                 wanted.stream().filter(one -> !refused.containsKey(one.address())).toList(),

@@ -137,6 +137,12 @@ public interface OtherSide extends AutoCloseable {
      */
     boolean keepsMarks();
 
+    /**
+     * Returns whether the server stores an edit apart from the instance, so that the edit outlasts
+     * it.
+     */
+    boolean hasOverrides();
+
     /** Returns the clients that subscribe to a service, without links. */
     List<String> subscribers(ServiceName service) throws IOException;
 

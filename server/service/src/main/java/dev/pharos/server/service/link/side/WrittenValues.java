@@ -5,8 +5,6 @@ import dev.pharos.core.naming.Instance;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Repeats the weight and the enabled state of an exported copy in its metadata.
@@ -20,14 +18,14 @@ public final class WrittenValues {
     /** The number of characters of metadata that Nacos accepts by default. */
     private static final int METADATA_MAX = 1_024;
 
-    private static final Pattern FORMAT = Pattern.compile("(\\d+\\.\\d+(?:E-?\\d+)?)/(on|off)");
+    private static final String PROBE_KEY = "pharos.link.probe";
 
     private WrittenValues() {}
 
     /** Adds the entry, unless Nacos would refuse the copy only because of the entry. */
     public static Instance addTo(Instance copy) {
         Map<String, String> metadata = new TreeMap<>(copy.metadata());
-        metadata.put(CopyMark.VALUES_KEY, copy.weight() + (copy.enabled() ? "/on" : "/off"));
+        metadata.put(CopyMark.VALUES_KEY, CopyMark.valuesOf(copy));
         return fits(copy.metadata()) && !fits(metadata) ? copy : copy.withMetadata(metadata);
     }
 
@@ -43,12 +41,22 @@ public final class WrittenValues {
      */
     public static Optional<Instance> of(Instance listed) {
         return Optional.ofNullable(listed.metadata().get(CopyMark.VALUES_KEY))
-                .map(FORMAT::matcher)
-                .filter(Matcher::matches)
-                .map(
-                        parts ->
-                                listed.withWeight(Double.parseDouble(parts.group(1)))
-                                        .withEnabled(parts.group(2).equals("on")));
+                .flatMap(values -> CopyMark.withValues(listed, values));
+    }
+
+    /**
+     * Returns a <i>probe</i>, which is a copy with a flag instead of the entry. If a server lists a
+     * probe with an entry, that entry comes from an override. So the override was made for a copy,
+     * and not for an earlier instance.
+     */
+    public static Instance asProbe(Instance copy) {
+        Map<String, String> metadata = otherMetadata(copy);
+        metadata.put(PROBE_KEY, "true");
+        return copy.withMetadata(metadata);
+    }
+
+    public static boolean isProbe(Instance listed) {
+        return listed.metadata().containsKey(PROBE_KEY);
     }
 
     /** Returns the entry alone, or an empty map if the copy has no entry. */
@@ -57,10 +65,11 @@ public final class WrittenValues {
         return values == null ? Map.of() : Map.of(CopyMark.VALUES_KEY, values);
     }
 
-    /** Returns the metadata of a copy without the entry. */
+    /** Returns the metadata of a copy without the entry and without the flag of a probe. */
     public static Map<String, String> otherMetadata(Instance copy) {
         Map<String, String> metadata = new TreeMap<>(copy.metadata());
         metadata.remove(CopyMark.VALUES_KEY);
+        metadata.remove(PROBE_KEY);
         return metadata;
     }
 }

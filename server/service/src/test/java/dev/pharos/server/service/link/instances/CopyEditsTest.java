@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.server.fixtures.ManualRuntime;
@@ -14,7 +15,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Orders of reads, writes and edits that real servers produce only by chance. */
@@ -24,7 +27,8 @@ final class CopyEditsTest {
     private static final Instance FIRST = Instance.at(SERVICE, "127.0.0.1", 81);
 
     private final ManualRuntime runtime = new ManualRuntime();
-    private final CopyEdits edits = CopyEdits.there(runtime, SERVICE);
+    private boolean isResuming;
+    private final CopyEdits edits = CopyEdits.there(runtime, SERVICE, () -> isResuming);
     private final List<InstanceOverride> forwarded = new ArrayList<>();
     private final List<Instance> restored = new ArrayList<>();
     private long readMillis;
@@ -174,5 +178,43 @@ final class CopyEditsTest {
         read(current, WrittenValues.addTo(FIRST.withEnabled(false)));
         act();
         assertThat(restored).containsExactly(current);
+    }
+
+    /** Starts against a server that has an override with the weight 5 and the given metadata. */
+    private void resume(Instance original, Map<String, String> metadata) {
+        isResuming = true;
+        edits.setNeedsProbes(true);
+        var override =
+                new InstanceOverride(Optional.empty(), Optional.of(5.0), new TreeMap<>(metadata));
+        Instance wanted = WrittenValues.addTo(new CopyMark("id", "site").addTo(original));
+        for (int i = 0; i < 2; i++) {
+            read(wanted, override.applyTo(edits.withProbes(List.of(wanted)).getFirst()));
+            act();
+        }
+        assertThat(edits.withProbes(List.of(wanted))).containsExactly(wanted);
+    }
+
+    @Test
+    void aStartingLinkForwardsAnEarlierEditOnlyToTheFirstInstanceAtItsAddress() {
+        resume(FIRST, Map.of(CopyMark.VALUES_KEY, "1.0/on"));
+        assertThat(restored).isEmpty();
+
+        edits.keepCopiesOf(List.of());
+        resume(FIRST, Map.of(CopyMark.VALUES_KEY, "1.0/on"));
+        assertThat(forwarded).map(edit -> edit.applyTo(FIRST)).containsExactly(FIRST.withWeight(5));
+    }
+
+    @Test
+    void anEarlierEditDoesNotReplaceAChangeOfTheOriginal() {
+        resume(FIRST.withWeight(2), Map.of(CopyMark.VALUES_KEY, "1.0/on"));
+        assertThat(forwarded).isEmpty();
+    }
+
+    @Test
+    void anOverrideThatMayBelongToAnEarlierInstanceIsNotForwarded() {
+        edits.inherit(Set.of(FIRST.address()));
+        resume(FIRST, Map.of());
+        assertThat(forwarded).isEmpty();
+        assertThat(restored).isEmpty();
     }
 }
