@@ -1,16 +1,19 @@
 package dev.pharos.testkit.link;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.database.NacosDatabase;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -83,8 +86,13 @@ final class LinkLostDataTest {
         Site target = direction.equals("from") ? pair.here : pair.there;
         source.publish("changed", "first");
         source.publish("removed", "first");
+        source.publish("steady", "first");
+        startGray(source, "changed", "first gray");
         pair.link("--configurations", direction);
+        awaitGray(target, "changed", "first gray");
         save.execute();
+        startGray(source, "changed", "second gray");
+        startGray(source, "steady", "second gray");
         source.publish("changed", "second");
         source.remove("removed");
         source.publish("added", "second");
@@ -98,13 +106,47 @@ final class LinkLostDataTest {
         target.publish("changed", "first");
         target.publish("removed", "first");
         target.remove("added");
-        pair.here.awaitStatus("has its own version", "it exists only", "it was removed");
+        startGray(target, "changed", "first gray");
+        gray(target, "DELETE", "steady");
+        pair.here.awaitStatus(
+                "has its own version",
+                "it exists only",
+                "it was removed",
+                "/added",
+                "changed#gray",
+                "steady#gray");
     }
 
     private static void awaitSecondVersions(LinkedPair pair, Site target) {
         target.awaitContent("changed", "second");
         target.awaitContent("added", "second");
         target.awaitContent("removed", "");
+        awaitGray(target, "changed", "second gray");
+        awaitGray(target, "steady", "second gray");
         pair.here.awaitStatus("old: in sync");
+    }
+
+    private static void startGray(Site site, String dataId, String content) throws IOException {
+        site.post(Map.of("betaIps", "127.0.0.9"), dataId, content);
+    }
+
+    private static void awaitGray(Site site, String dataId, String content) {
+        await().untilAsserted(() -> assertThat(gray(site, "GET", dataId)).contains(content));
+    }
+
+    private static String gray(Site site, String method, String dataId) {
+        return site.curl
+                .send(
+                        method,
+                        "/v1/cs/configs",
+                        "beta",
+                        "true",
+                        "tenant",
+                        site.namespace,
+                        "group",
+                        Site.GROUP,
+                        "dataId",
+                        dataId)
+                .body();
     }
 }

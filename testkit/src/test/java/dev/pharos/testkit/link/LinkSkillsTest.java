@@ -15,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +52,11 @@ final class LinkSkillsTest {
 
             awaitDownload(target, "large", 200);
             ConfigKey withheld = file(source, "both", "source0.md");
-            pair.here.awaitStatus("skill damaged needs", withheld.toString(), "24 equal");
+            String conflicts =
+                    pair.here.awaitStatus(
+                            "skill damaged needs", "/mcp:maps", "/agent:guide", "24 equal");
+            assertThat(conflicts.split("Checklist")[0]).containsOnlyOnce("/skill:both");
+            assertThat(conflicts).doesNotContain(withheld.group());
             assertThat(ask(target, "GET", SKILLS, "skillName", "large")).contains("PRIVATE");
             assertThat(download(target, "damaged").statusCode()).isEqualTo(404);
             assertThat(target.content(withheld.group(), withheld.dataId())).isEmpty();
@@ -84,6 +89,51 @@ final class LinkSkillsTest {
             awaitDownload(source, "turned", 200);
             pair.here.awaitStatus("old: in sync");
             assertThat(ask(source, "GET", SKILLS, "skillName", "both")).contains("PUBLIC");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"from", "to"})
+    void aConflictDoesNotKeepACopyPublic(String direction, @TempDir Path folder) throws Exception {
+        assumeTrue(LinkedPair.isOtherPharos(), "the other side needs the API for skills");
+        try (LinkedPair pair = new LinkedPair(folder)) {
+            pair.here.createNamespace();
+            Site source = direction.equals("from") ? pair.there : pair.here;
+            Site target = direction.equals("from") ? pair.here : pair.there;
+            for (String skill : List.of("file", "state", "chosen")) {
+                publish(source, skill, "source", 1);
+            }
+            setScope(source, "PUBLIC", "file", "state");
+            pair.link("--configurations", direction);
+            setScope(target, "PUBLIC", "file", "state", "chosen");
+            ConfigKey lost = file(target, "file", "source0.md");
+            target.curl.remove(lost.group(), lost.dataId(), "tenant", target.namespace);
+            publish(target, "state", "target", 1);
+            pair.here.awaitStatus("old: not in sync", "/skill:file", "/skill:state");
+            // The status can be newer than the last poll, so a further copy shows that the link has
+            // seen the scopes.
+            source.publish("later", "any");
+            target.awaitContent("later", "any");
+            pair.here.awaitStatus("old: not in sync");
+
+            setScope(source, "PRIVATE", "file", "state");
+
+            for (String skill : List.of("file", "state")) {
+                await().untilAsserted(
+                                () ->
+                                        assertThat(ask(target, "GET", SKILLS, "skillName", skill))
+                                                .contains("PRIVATE"));
+            }
+            assertThat(download(target, "state").body()).contains("target0.md");
+            pair.here.linkOk("overwrite", "old", target.namespace + "/skill:file");
+            await().until(() -> download(target, "file").statusCode(), status -> status == 200);
+            assertThat(ask(target, "GET", SKILLS, "skillName", "chosen")).contains("PUBLIC");
+        }
+    }
+
+    private static void setScope(Site site, String scope, String... skills) {
+        for (String skill : skills) {
+            ask(site, "PUT", SKILLS + "/scope", "skillName", skill, "scope", scope);
         }
     }
 

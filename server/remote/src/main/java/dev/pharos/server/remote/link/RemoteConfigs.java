@@ -36,6 +36,8 @@ public final class RemoteConfigs implements ConfigSide {
     /** The largest form that the Tomcat of a Nacos reads by default. */
     private static final int FORM_MAX_BYTES = 2 << 20;
 
+    private static final int HISTORY_PAGE = 100;
+
     private static final Phrase TWO_VERSIONS =
             new Phrase(
                     "this Nacos has two versions of it: one for clients without a namespace, and"
@@ -197,12 +199,34 @@ public final class RemoteConfigs implements ConfigSide {
     @Override
     public boolean lacksHistory(ConfigKey key) throws IOException {
         return revealsDetails()
-                && pages.page(
-                                product.path("/cs/history", "/cs/history/list"),
-                                Forms.with(parameters(key), "search", "accurate"),
-                                1,
-                                1)
-                        .read(json -> product.data(json).number("totalCount", -1) == 0);
+                && history(key, 1).read(json -> product.data(json).number("totalCount", -1) == 0);
+    }
+
+    @Override
+    public Optional<String> lastGrayChange(ConfigKey key) throws IOException {
+        return history(key, HISTORY_PAGE)
+                .read(json -> lastGrayChange(product.data(json).objects("pageItems")));
+    }
+
+    /** Includes the time, because a restored database uses its ids again. */
+    private static Optional<String> lastGrayChange(List<JsonObject> rows) {
+        for (JsonObject row : rows) {
+            if (row.text("publishType", "").equals("gray")) {
+                return Optional.of(
+                        row.text("id", "")
+                                + " "
+                                + row.text("modifyTime", row.text("lastModifiedTime", "")));
+            }
+        }
+        return rows.size() < HISTORY_PAGE ? Optional.of("") : Optional.empty();
+    }
+
+    private RemoteHttp.Response history(ConfigKey key, int size) throws IOException {
+        return pages.page(
+                product.path("/cs/history", "/cs/history/list"),
+                Forms.with(parameters(key), "search", "accurate"),
+                1,
+                size);
     }
 
     /** Returns the md5 that the server had stored at the last read, or an empty string. */
@@ -283,14 +307,19 @@ public final class RemoteConfigs implements ConfigSide {
         return new Gray(
                 isTag ? new GrayRelease.TagRule(rule) : new GrayRelease.AddressRule(rule),
                 content(json),
-                json.text("modifyUser", ""));
+                json.text("modifyUser", ""),
+                json.number("modifyTime", 0) / 1_000);
     }
 
     private static Gray grayOfNacos(JsonObject json) {
         String addresses =
                 json.text("betaIps")
                         .orElseGet(() -> Json.parse(json.text("grayRule", "{}")).text("expr", ""));
-        return new Gray(new GrayRelease.AddressRule(addresses), content(json), "");
+        return new Gray(
+                new GrayRelease.AddressRule(addresses),
+                content(json),
+                "",
+                json.number("modifyTime", 0) / 1_000);
     }
 
     @Override

@@ -71,7 +71,7 @@ public record LinkPreview(
                     Names.of(services),
                     instances.get(),
                     Names.of(
-                            plan.steps.stream()
+                            plan.steps().stream()
                                     .filter(step -> step.imports() == imports)
                                     .map(step -> step.key().toString())
                                     .toList()));
@@ -104,7 +104,7 @@ public record LinkPreview(
         boolean mayShare =
                 here.hasDatabase()
                         && plan.equal > 0
-                        && plan.steps.isEmpty()
+                        && plan.steps().isEmpty()
                         && plan.allProblems().isEmpty();
         return new LinkPreview(
                 other.description(),

@@ -23,24 +23,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * The writes that bring the configurations of both sides in sync. Creating a plan changes nothing.
+ * Compares each configuration with the record of the link, and passes the needed write to {@link
+ * PlannedWrites}. Creating a plan changes nothing.
  *
  * <p>The side that configurations are copied from is the source, and the side that they are copied
  * to is the target. The target's version is replaced only if it is still the last version that both
  * sides had.
  */
 public final class ConfigPlan {
-    /**
-     * If more configurations than this have disappeared from the source, the link keeps their
-     * copies. All configurations of an {@link Owner} count as one.
-     */
-    private static final int REMOVALS_MAX = 10;
-
     /** The link remembers this many removed copies, in case the target goes back in time. */
     private static final int REMEMBERED_REMOVALS_MAX = 10_000;
 
@@ -67,17 +60,15 @@ public final class ConfigPlan {
     /**
      * A write that needs the consent of an operator.
      *
-     * @param unit the first of the configurations that can only be written together
+     * @param unit the name of the configuration, or of its {@link Owner}
      */
-    public record Withheld(Step step, Kind reason, ConfigKey unit) {
+    public record Withheld(Step step, Kind reason, String unit) {
         Withheld(Step step, Kind reason) {
-            this(step, reason, step.key());
+            this(step, reason, step.key().toString());
         }
     }
 
-    public final List<Step> steps = new ArrayList<>();
-    final List<Withheld> withheld = new ArrayList<>();
-    private final List<LinkProblem> problems = new ArrayList<>();
+    final PlannedWrites writes;
 
     /** The changes to the record of the versions that the link may replace. */
     final List<LinkView.Synced> synced = new ArrayList<>();
@@ -87,14 +78,8 @@ public final class ConfigPlan {
 
     public int equal;
 
-    /** The owners of the configurations that differ. */
-    final Map<ConfigKey, Owner> owners = new HashMap<>();
-
-    /** The configurations that the link cannot read, or may not write. */
-    private final Set<ConfigKey> blocked = new HashSet<>();
-
-    /** The steps that would remove the configurations that only the target has. */
-    private final List<Step> onlyAtTarget = new ArrayList<>();
+    /** Whether each configuration that may hold the scope of a skill is equal on both sides. */
+    final Map<ConfigKey, Boolean> scopeHolders = new HashMap<>();
 
     private final ConfigSide other;
     private final LocalConfigs local;
@@ -104,6 +89,7 @@ public final class ConfigPlan {
         this.other = other;
         this.local = local;
         this.entry = entry;
+        this.writes = new PlannedWrites(local, other, entry);
     }
 
     /**
@@ -111,19 +97,22 @@ public final class ConfigPlan {
      *
      * @param newGrays the configurations that may have a gray release which the link has not
      *     recorded
+     * @param knownOwners see {@link PlannedWrites#settle}
      */
     static ConfigPlan of(
             LocalConfigs local,
             ConfigSide other,
             LinkView.Entry entry,
             List<Namespace> namespaces,
-            Set<ConfigKey> newGrays) {
+            Set<ConfigKey> newGrays,
+            Map<Step, Optional<Owner>> knownOwners) {
         ConfigPlan plan = new ConfigPlan(local, other, entry);
         plan.forgetRemovals();
         List<ConfigKey> keys =
                 entry.synced().values().stream()
                         .filter(one -> !one.isRemoved())
                         .map(LinkView.Synced::key)
+                        .filter(key -> !PublicCopies.isRecord(key))
                         .toList();
         Map<Namespace, Set<ConfigKey>> recorded =
                 keys.stream()
@@ -139,7 +128,8 @@ public final class ConfigPlan {
                         other.unclear(namespace));
             } catch (IOException e) {
                 Phrase item = new Phrase("configurations of the namespace {namespace}");
-                plan.problems.add(LinkProblem.unreadable(item.with("namespace", namespace), e));
+                plan.writes.problems.add(
+                        LinkProblem.unreadable(item.with("namespace", namespace), e));
             }
         }
         if (other.revealsDetails() && entry.link().configs().direction() != Link.Direction.NONE) {
@@ -150,9 +140,7 @@ public final class ConfigPlan {
             items.removeIf(item -> !namespaces.contains(item.namespace()));
             items.forEach(item -> plan.compareGray(item));
         }
-        plan.findOwners();
-        plan.withholdMassRemoval(recorded.values().stream().mapToInt(Set::size).sum());
-        plan.keepOwnersWhole();
+        plan.writes.settle(recorded.values().stream().mapToInt(Set::size).sum(), knownOwners);
         return plan;
     }
 
@@ -160,7 +148,7 @@ public final class ConfigPlan {
     public static ConfigPlan preview(
             ThisSide here, OtherSide other, LinkView.Entry entry, Survey survey) {
         LocalConfigs local = new LocalConfigs(here, entry.link());
-        return of(local, other.configs(), entry, survey.namespaces(), Set.of());
+        return of(local, other.configs(), entry, survey.namespaces(), Set.of(), new HashMap<>());
     }
 
     private void compareGray(ConfigKey item) {
@@ -170,7 +158,7 @@ public final class ConfigPlan {
                     GrayItems.md5(GrayItems.read(local, item)),
                     GrayItems.md5(GrayItems.read(other, item)));
         } catch (IOException e) {
-            problems.add(LinkProblem.unreadable(item, e));
+            writes.problems.add(LinkProblem.unreadable(item, e));
         }
     }
 
@@ -184,11 +172,15 @@ public final class ConfigPlan {
         keys.addAll(there.keySet());
         keysThere.addAll(there.keySet());
         keys.removeAll(unclear.keySet());
-        blocked.addAll(unclear.keySet());
-        unclear.forEach((key, reason) -> problems.add(Kind.UNREADABLE_THERE.at(key, reason)));
+        writes.blocked.addAll(unclear.keySet());
+        unclear.forEach(
+                (key, reason) -> writes.problems.add(Kind.UNREADABLE_THERE.at(key, reason)));
         for (ConfigKey key : keys) {
             String md5Here = here.getOrDefault(key, "");
             String md5There = there.getOrDefault(key, "");
+            if (LocalConfigs.mayAdapt(key)) {
+                scopeHolders.put(key, md5Here.equals(md5There));
+            }
             boolean isEquivalent = DubboEntries.includes(key) && !DubboEntries.isMapping(key);
             if (!md5Here.isEmpty()
                     && !md5There.isEmpty()
@@ -220,7 +212,7 @@ public final class ConfigPlan {
                     follow(key, imports, sourceMd5, targetMd5);
                 }
             } catch (IOException e) {
-                block(key, e);
+                writes.block(key, e);
             }
         }
     }
@@ -247,12 +239,6 @@ public final class ConfigPlan {
                 && md5OfCopy(key, !imports, targetMd5).equals(sourceMd5);
     }
 
-    private void block(ConfigKey key, IOException cause) {
-        if (blocked.add(key)) {
-            problems.add(Kind.COPY_FAILED.at(key, Phrase.messageOf(cause)));
-        }
-    }
-
     private void compareDubbo(ConfigKey key, String md5Here, String md5There) {
         if (md5Here.equals(md5There)) {
             return;
@@ -264,13 +250,13 @@ public final class ConfigPlan {
                 && (isMapping || md5Here.isEmpty())
                 && (link.instances().direction().imports()
                         || link.configs().direction().imports())) {
-            add(new Step(key, true, action, md5There, md5Here));
+            writes.add(new Step(key, true, action, md5There, md5Here));
         }
         if (!md5Here.isEmpty()
                 && (isMapping || md5There.isEmpty())
                 && (link.instances().direction().exports()
                         || link.configs().direction().exports())) {
-            add(new Step(key, false, action, md5Here, md5There));
+            writes.add(new Step(key, false, action, md5Here, md5There));
         }
     }
 
@@ -279,22 +265,13 @@ public final class ConfigPlan {
      * #synced}. The caller must store these notes before it writes.
      */
     void prepareWrites(Set<Step> approved) {
-        Set<ConfigKey> waiting =
-                withheld.stream()
-                        .filter(one -> !approved.contains(one.step()))
-                        .map(Withheld::unit)
-                        .collect(Collectors.toSet());
-        withheld.stream()
-                .filter(one -> !waiting.contains(one.unit()))
-                .forEach(one -> steps.add(one.step()));
-        withheld.removeIf(one -> !waiting.contains(one.unit()));
-        approved.stream().filter(step -> step.action() == Action.DESCRIBE).forEach(this::add);
-        for (Step step : steps) {
+        writes.approve(approved);
+        for (Step step : writes.steps) {
             if (!DubboEntries.includes(step.key())) {
                 note(step, step.imports() ? Phase.IMPORTING : Phase.EXPORTING);
             }
         }
-        withheld.stream()
+        writes.withheld.stream()
                 .filter(one -> one.reason() == Kind.MANY_REMOVED)
                 .forEach(one -> note(one.step(), Phase.KEPT));
     }
@@ -333,18 +310,15 @@ public final class ConfigPlan {
 
     /** Returns whether the target has gone back to a version that the link has replaced. */
     private boolean hasGoneBack(Step step, LinkView.Synced known) {
-        List<String> replaced = new ArrayList<>(known.replaced());
-        ReplacedMarks marks = new ReplacedMarks(local, other);
         try {
-            if (replaced.isEmpty() || !replaced.remove(marks.of(step).orElse(""))) {
-                return false;
+            if (new ReplacedMarks(local, other).isBack(step, known.replaced())) {
+                return true;
             }
-            if (marks.isRemovedByUser(step)) {
-                // The removal must still count when the history has expired.
-                synced.add(known.withReplaced(replaced));
-                return false;
+            List<String> left = ReplacedMarks.afterUserChange(step, known.replaced());
+            if (!left.equals(known.replaced())) {
+                synced.add(known.withReplaced(left));
             }
-            return true;
+            return false;
         } catch (IOException _) {
             return false; // the difference counts as a conflict until the next poll
         }
@@ -375,155 +349,29 @@ public final class ConfigPlan {
                 known.allowsReplacing(fingerprint(key, targetMd5), imports)
                         || hasGoneBack(step, known);
         if (isReplaceable && !(sourceMd5.isEmpty() && known.phase() == Phase.KEPT)) {
-            add(step);
+            writes.add(step);
         } else if (sourceMd5.isEmpty() && known.last().isEmpty()) {
             // DetailCheck names a gray release that only the target has.
             if (!GrayItems.includes(key)) {
-                onlyAtTarget.add(step);
+                writes.onlyAtTarget.add(step);
             }
-        } else if (isAllowed(step)) {
+        } else if (writes.isAllowed(step)) {
             Kind changed = imports ? Kind.CHANGED_HERE : Kind.CHANGED_THERE;
             Kind removed = imports ? Kind.REMOVED_HERE : Kind.REMOVED_THERE;
             Kind conflict = targetMd5.isEmpty() ? removed : changed;
-            withheld.add(new Withheld(step, isReplaceable ? Kind.MANY_REMOVED : conflict));
+            writes.withheld.add(new Withheld(step, isReplaceable ? Kind.MANY_REMOVED : conflict));
         }
     }
 
-    private void add(Step step) {
-        if (isAllowed(step)) {
-            steps.add(step);
-        }
-    }
-
-    /** Returns whether protection and encryption allow a write. If not, records the problem. */
-    private boolean isAllowed(Step step) {
-        boolean isProtected = step.imports() && local.isProtected(step.key());
-        boolean isSecret = !step.imports() && local.holdsBack(GrayItems.configOf(step.key()));
-        if (isProtected || isSecret) {
-            blocked.add(step.key());
-            problems.add((isProtected ? Kind.PROTECTED : Kind.SECRET).at(step.key()));
-        }
-        return !isProtected && !isSecret;
-    }
-
-    /**
-     * Keeps the copies if the source seems to have lost its data: it lacks many configurations, or
-     * all of them.
-     */
-    private void withholdMassRemoval(int recorded) {
-        List<Step> removals =
-                steps.stream().filter(step -> step.action() == Action.REMOVE).toList();
-        List<ConfigKey> contents =
-                removals.stream().map(Step::key).filter(key -> !GrayItems.includes(key)).toList();
-        long objects =
-                contents.stream().filter(key -> !owners.containsKey(key)).count()
-                        + contents.stream()
-                                .filter(owners::containsKey)
-                                .map(owners::get)
-                                .distinct()
-                                .count();
-        if (objects > REMOVALS_MAX || (objects > 1 && contents.size() == recorded)) {
-            steps.removeIf(step -> step.action() == Action.REMOVE);
-            removals.forEach(step -> withheld.add(new Withheld(step, Kind.MANY_REMOVED)));
-        }
-    }
-
-    private void findOwners() {
-        steps.forEach(step -> findOwner(step.key()));
-        withheld.forEach(one -> findOwner(one.step().key()));
-        if (!owners.isEmpty()) {
-            List.copyOf(blocked).forEach(this::findOwner);
-            onlyAtTarget.forEach(step -> findOwner(step.key()));
-        }
-    }
-
-    private void findOwner(ConfigKey key) {
-        try {
-            Owner.of(local, other, key).ifPresent(owner -> owners.put(key, owner));
-        } catch (IOException e) {
-            block(key, e);
-        }
-    }
-
-    private Set<Owner> ownersOf(Stream<ConfigKey> keys) {
-        return keys.filter(owners::containsKey).map(owners::get).collect(Collectors.toSet());
-    }
-
-    /** Extends each obstacle and each conflict of a configuration to all parts of its owner. */
-    private void keepOwnersWhole() {
-        Set<Owner> stopped = ownersOf(blocked.stream());
-        Predicate<Step> isStopped =
-                step ->
-                        !DubboEntries.includes(step.key())
-                                && (blocked.contains(step.key())
-                                        || stopped.contains(owners.get(step.key())));
-        steps.removeIf(isStopped);
-        withheld.removeIf(one -> isStopped.test(one.step()));
-
-        Set<Owner> changed = mixedOwners();
-        changed.addAll(
-                ownersOf(
-                        withheld.stream()
-                                .filter(one -> one.reason() != Kind.MANY_REMOVED)
-                                .map(one -> one.step().key())));
-        Kind conflict =
-                entry.link().configs().direction().imports()
-                        ? Kind.CHANGED_HERE
-                        : Kind.CHANGED_THERE;
-        withhold(steps, changed, conflict);
-        withhold(onlyAtTarget, changed, conflict);
-        withhold(
-                steps, ownersOf(withheld.stream().map(one -> one.step().key())), Kind.MANY_REMOVED);
-
-        Map<Owner, ConfigKey> units = new HashMap<>();
-        withheld.replaceAll(
-                one -> {
-                    Owner owner = owners.get(one.unit());
-                    return owner == null
-                            ? one
-                            : new Withheld(
-                                    one.step(),
-                                    one.reason(),
-                                    units.computeIfAbsent(owner, _ -> one.unit()));
-                });
-    }
-
-    /**
-     * Returns the owners whose copy would clash with parts that only the target has. They clash if
-     * the link would remove a part that they may need, or if they belong to another object with the
-     * same name.
-     */
-    private Set<Owner> mixedOwners() {
-        List<Step> all =
-                Stream.concat(steps.stream(), withheld.stream().map(Withheld::step)).toList();
-        Set<Owner> shrinking =
-                ownersOf(
-                        all.stream().filter(step -> step.action() == Action.REMOVE).map(Step::key));
-        Set<Owner> mixed = new HashSet<>(ownersOf(onlyAtTarget.stream().map(Step::key)));
-        mixed.retainAll(ownersOf(all.stream().map(Step::key)));
-        mixed.removeIf(
-                owner ->
-                        !shrinking.contains(owner)
-                                && owner.parts(local).stream()
-                                        .anyMatch(
-                                                part ->
-                                                        !entry.synced(part.key())
-                                                                .last()
-                                                                .isEmpty()));
-        return mixed;
-    }
-
-    private void withhold(List<Step> from, Set<Owner> selected, Kind reason) {
-        Predicate<Step> isSelected = step -> selected.contains(owners.get(step.key()));
-        from.stream().filter(isSelected).forEach(step -> withheld.add(new Withheld(step, reason)));
-        from.removeIf(isSelected);
+    public List<Step> steps() {
+        return writes.steps;
     }
 
     /**
      * Returns the configurations that the steps would remove, or whose content they would replace.
      */
     public List<ConfigKey> losses(Action action) {
-        return steps.stream()
+        return writes.steps.stream()
                 .filter(step -> step.action() == action && !step.targetMd5().isEmpty())
                 .map(Step::key)
                 .sorted()
@@ -540,7 +388,7 @@ public final class ConfigPlan {
     public List<NamespaceDefinition> missingNamespaces(
             List<NamespaceDefinition> definedThere, Set<Namespace> withInstances, boolean imports) {
         Set<Namespace> used = new HashSet<>(withInstances);
-        steps.stream()
+        writes.steps.stream()
                 .filter(step -> step.imports() == imports && step.action() != Action.REMOVE)
                 .forEach(step -> used.add(step.key().namespace()));
         (imports ? local.namespaces() : definedThere).forEach(one -> used.remove(one.namespace()));
@@ -550,18 +398,11 @@ public final class ConfigPlan {
 
     /** Returns a problem for each item that the link could not read on the other side. */
     public List<LinkProblem> unreadable() {
-        return problems.stream().filter(one -> one.kind() == Kind.UNREADABLE_THERE).toList();
+        return writes.problems.stream().filter(one -> one.kind() == Kind.UNREADABLE_THERE).toList();
     }
 
     /** Returns the problems, including the writes that wait for the consent of an operator. */
     public List<LinkProblem> allProblems() {
-        List<LinkProblem> all = new ArrayList<>(problems);
-        onlyAtTarget.forEach(
-                step ->
-                        all.add(
-                                (step.imports() ? Kind.ONLY_HERE : Kind.ONLY_THERE)
-                                        .at(step.key())));
-        withheld.forEach(one -> all.add(one.reason().at(one.step().key())));
-        return all;
+        return writes.allProblems(keysThere);
     }
 }

@@ -71,10 +71,10 @@ public final class ConfigSync {
      * @param version the md5 of the written content, so that a corrected content is tried at once
      */
     private record Attempt(String item, boolean imports, String version) {
-        static Attempt of(List<Step> unit) {
+        static Attempt of(ConfigPlan plan, List<Step> unit) {
             Step first = unit.getFirst();
             return new Attempt(
-                    first.key().toString(),
+                    plan.writes.nameOf(first.key()),
                     first.imports(),
                     unit.stream().map(Step::sourceMd5).collect(Collectors.joining()));
         }
@@ -103,6 +103,7 @@ public final class ConfigSync {
     /** The withheld writes to which an operator has agreed. */
     private final Set<Step> approved = ConcurrentHashMap.newKeySet();
 
+    private final Map<Step, Optional<Owner>> knownOwners = new HashMap<>();
     private volatile Optional<Result> result = Optional.empty();
 
     /**
@@ -125,16 +126,24 @@ public final class ConfigSync {
 
     /**
      * Lets the next run make withheld writes, and returns the names of their configurations. An
-     * empty list selects all of them. A part of an {@link Owner} selects all its parts.
+     * empty list selects all of them. A part of an {@link Owner} selects all its parts. So does the
+     * name of the owner, which then replaces the names of the parts in the result.
      */
     public List<String> approve(List<String> names) {
         List<Step> steps = new ArrayList<>();
+        Map<Step, String> byOwner = new HashMap<>();
         Predicate<Step> isNamed = step -> names.isEmpty() || names.contains(step.key().toString());
         result.ifPresent(
                 last -> {
-                    Set<ConfigKey> units =
+                    last.withheld().stream()
+                            .filter(one -> names.contains(one.unit()) && !isNamed.test(one.step()))
+                            .forEach(one -> byOwner.put(one.step(), one.unit()));
+                    Set<String> units =
                             last.withheld().stream()
-                                    .filter(one -> isNamed.test(one.step()))
+                                    .filter(
+                                            one ->
+                                                    isNamed.test(one.step())
+                                                            || names.contains(one.unit()))
                                     .map(ConfigPlan.Withheld::unit)
                                     .collect(Collectors.toSet());
                     last.withheld().stream()
@@ -148,7 +157,11 @@ public final class ConfigSync {
                                                     .forEach(steps::add));
                 });
         approved.addAll(steps);
-        return steps.stream().map(step -> step.key().toString()).distinct().sorted().toList();
+        return steps.stream()
+                .map(step -> byOwner.getOrDefault(step, step.key().toString()))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     public boolean hasApproved() {
@@ -182,7 +195,8 @@ public final class ConfigSync {
                         other,
                         entry,
                         survey.namespaces(),
-                        details.map(DetailCheck::withOtherGrays).orElse(Set.of()));
+                        details.map(DetailCheck::withOtherGrays).orElse(Set.of()),
+                        knownOwners);
         if (Objects.equals(session.sharesDatabase, true)) {
             result =
                     Optional.of(
@@ -201,18 +215,18 @@ public final class ConfigSync {
         plan.prepareWrites(agreed);
         long revision = record(link, entry.revision(), plan.synced);
         approved.removeAll(agreed);
-        if (!plan.steps.isEmpty()) {
+        if (!plan.writes.steps.isEmpty()) {
             report(session, link, plan, details, plan.equal, false);
         }
         Set<Attempt> attempts = createNamespaces(local, other, survey, plan);
         List<List<List<Step>>> rounds = rounds(plan);
-        rounds.forEach(round -> round.forEach(unit -> attempts.add(Attempt.of(unit))));
-        refused.keySet().retainAll(attempts);
+        rounds.forEach(round -> round.forEach(unit -> attempts.add(Attempt.of(plan, unit))));
+
         Map<Step, Optional<String>> done = new ConcurrentHashMap<>();
         AtomicBoolean isSettled = new AtomicBoolean(true);
         Parallel.Action<List<Step>> writeUnit =
                 unit -> {
-                    var owner = Optional.ofNullable(plan.owners.get(unit.getFirst().key()));
+                    var owner = Optional.ofNullable(plan.writes.owners.get(unit.getFirst().key()));
                     if (!mayWrite.getAsBoolean() || !writeUnit(unit, owner, local, other, done)) {
                         isSettled.set(false);
                     }
@@ -221,9 +235,15 @@ public final class ConfigSync {
             Parallel.each(
                     here.runtime(),
                     round,
-                    unit -> attempt(Attempt.of(unit), () -> writeUnit.run(unit)));
+                    unit -> attempt(Attempt.of(plan, unit), () -> writeUnit.run(unit)));
         }
-        record(link, revision, plan.recordsAfter(done));
+        List<LinkView.Synced> written = plan.recordsAfter(done);
+        revision = record(link, revision, written);
+        if (link.configs().direction() != Link.Direction.NONE && mayWrite.getAsBoolean()) {
+            var copies = new PublicCopies(local, other, with(with(entry, plan.synced), written));
+            record(link, revision, checkScopes(copies, plan, attempts));
+        }
+        refused.keySet().retainAll(attempts);
         long copied =
                 done.keySet().stream()
                         .filter(step -> step.action() == ConfigPlan.Action.COPY)
@@ -235,6 +255,31 @@ public final class ConfigSync {
         report(session, link, plan, details, plan.equal + (int) copied, isSettled.get());
     }
 
+    private static LinkView.Entry with(LinkView.Entry before, List<LinkView.Synced> records) {
+        LinkView.Entry entry = before;
+        for (LinkView.Synced one : records) {
+            entry = entry.with(one);
+        }
+        return entry;
+    }
+
+    /**
+     * Runs {@link PublicCopies} for all skills, adds its attempts, and returns the records to
+     * store.
+     */
+    private List<LinkView.Synced> checkScopes(
+            PublicCopies copies, ConfigPlan plan, Set<Attempt> attempts) {
+        boolean imports = copies.entry().link().configs().direction().imports();
+        List<LinkView.Synced> records = new ArrayList<>();
+        plan.scopeHolders.forEach(
+                (key, isEqual) -> {
+                    Attempt attempt = new Attempt(plan.writes.nameOf(key), imports, key.dataId());
+                    attempts.add(attempt);
+                    attempt(attempt, () -> records.addAll(copies.check(key, isEqual, pace)));
+                });
+        return records;
+    }
+
     /**
      * Groups the steps into units that are written together, and the units into rounds. The owners
      * come after the other copies and before the other removals, because a file whose group Nacos
@@ -244,8 +289,9 @@ public final class ConfigSync {
         List<List<Step>> copies = new ArrayList<>();
         List<List<Step>> removals = new ArrayList<>();
         Map<Owner, List<Step>> owned = new HashMap<>();
-        for (Step step : plan.steps.stream().sorted(Comparator.comparing(Step::key)).toList()) {
-            Owner owner = plan.owners.get(step.key());
+        for (Step step :
+                plan.writes.steps.stream().sorted(Comparator.comparing(Step::key)).toList()) {
+            Owner owner = plan.writes.owners.get(step.key());
             if (owner != null) {
                 owned.computeIfAbsent(owner, _ -> new ArrayList<>()).add(step);
             } else {
@@ -290,7 +336,7 @@ public final class ConfigSync {
                                 isSettled,
                                 equal,
                                 problems,
-                                plan.withheld,
+                                plan.writes.withheld,
                                 plan.keysThere,
                                 details));
     }
@@ -360,23 +406,26 @@ public final class ConfigSync {
             ConfigSide other,
             Map<Step, Optional<String>> done)
             throws IOException {
+        ReplacedMarks replaced = new ReplacedMarks(local, other);
         Map<Step, Optional<String>> marks = new HashMap<>();
         for (Step step : unit) {
-            marks.put(step, new ReplacedMarks(local, other).of(step));
+            marks.put(step, replaced.of(step));
         }
         boolean isWritten =
                 owner.isPresent()
                         ? writeOwner(owner.get(), unit, local, other)
                         : write(unit.getFirst(), local, other);
         if (isWritten) {
-            done.putAll(marks);
+            marks.forEach(
+                    (step, mark) ->
+                            done.put(step, mark.filter(one -> replaced.isReliable(step, one))));
         }
         return isWritten;
     }
 
     private boolean writeOwner(Owner owner, List<Step> unit, LocalConfigs local, ConfigSide other)
             throws IOException {
-        OwnerCopy copy = new OwnerCopy(local, owner);
+        OwnerCopy copy = new OwnerCopy(local.internal(), owner);
         for (Step step : unit) {
             pace.await();
             Optional<Versions> read = read(step, local, other);
@@ -385,7 +434,8 @@ public final class ConfigSync {
             }
             copy.add(step, read.get().wanted(), read.get().current());
         }
-        copy.write(unit.getFirst().imports(), other, pace);
+        boolean imports = unit.getFirst().imports();
+        copy.write(imports, imports ? local : other, pace);
         return true;
     }
 

@@ -4,6 +4,7 @@ import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.link.LinkView;
@@ -23,6 +24,7 @@ import dev.pharos.server.service.link.side.RefusedException;
 import dev.pharos.server.service.link.side.ThisSide;
 import dev.pharos.server.spi.Caller;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,8 +85,22 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
 
     @Override
     public boolean lacksHistory(ConfigKey key) throws RefusedException {
+        return history(key).isEmpty();
+    }
+
+    @Override
+    public Optional<String> lastGrayChange(ConfigKey key) throws RefusedException {
+        return Optional.of(
+                history(key).stream()
+                        .filter(row -> row.gray().isPresent())
+                        .max(Comparator.comparingLong(HistoryRow::number))
+                        .map(row -> row.number() + " " + row.changed().atMillis())
+                        .orElse(""));
+    }
+
+    private List<HistoryRow> history(ConfigKey key) throws RefusedException {
         try {
-            return here.configs().history().rows(Caller.NODE, key).isEmpty();
+            return here.configs().history().rows(Caller.NODE, key);
         } catch (FaultException e) {
             throw new RefusedException(e.fault().phrase());
         }
@@ -122,7 +138,13 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
     public List<Gray> grays(ConfigKey key) {
         return here.configState().find(key).stream()
                 .flatMap(view -> view.value().grays().stream())
-                .map(one -> new Gray(one.rule(), one.content(), one.modified().author().user()))
+                .map(
+                        one ->
+                                new Gray(
+                                        one.rule(),
+                                        one.content(),
+                                        one.modified().author().user(),
+                                        one.modified().atMillis() / 1_000))
                 .toList();
     }
 

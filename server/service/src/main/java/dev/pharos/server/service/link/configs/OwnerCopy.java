@@ -4,6 +4,7 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ConfigChange;
+import dev.pharos.server.service.config.edit.InternalConfigs;
 import dev.pharos.server.service.link.configs.ConfigPlan.Step;
 import dev.pharos.server.service.link.side.ConfigSide;
 import dev.pharos.server.service.link.side.ConfigSide.Version;
@@ -27,14 +28,14 @@ final class OwnerCopy {
     /** A larger owner would not fit into the default memory for configurations. */
     private static final long HELD_MAX_BYTES = Runtime.getRuntime().maxMemory() / 5;
 
-    private final LocalConfigs local;
+    private final InternalConfigs internal;
     private final Owner owner;
     private final List<Write> writes = new ArrayList<>();
     private final Map<ConfigKey, List<ConfigKey>> references = new HashMap<>();
     private long heldBytes;
 
-    OwnerCopy(LocalConfigs local, Owner owner) {
-        this.local = local;
+    OwnerCopy(InternalConfigs internal, Owner owner) {
+        this.internal = internal;
         this.owner = owner;
     }
 
@@ -54,14 +55,11 @@ final class OwnerCopy {
         writes.add(new Write(step.key(), wanted, step.targetMd5()));
         wanted.or(() -> current)
                 .map(LocalConfigs::stored)
-                .ifPresent(
-                        one ->
-                                references.put(
-                                        step.key(), local.internal().listedIn(step.key(), one)));
+                .ifPresent(one -> references.put(step.key(), internal.listedIn(step.key(), one)));
     }
 
     /** Publishes files before their index, and then removes an index before its files. Blocks. */
-    void write(boolean imports, ConfigSide other, Pace pace) throws IOException {
+    void write(boolean imports, ConfigSide target, Pace pace) throws IOException {
         requireWhole(imports);
         writes.sort(
                 Comparator.comparing((Write one) -> one.version().isEmpty())
@@ -69,7 +67,7 @@ final class OwnerCopy {
                                 one ->
                                         depth(one.key(), DEPTH_MAX)
                                                 * (one.version().isEmpty() ? -1 : 1)));
-        (imports ? local : other).writeAll(writes, pace);
+        target.writeAll(writes, pace);
     }
 
     private int depth(ConfigKey key, int limit) {
@@ -85,9 +83,9 @@ final class OwnerCopy {
     private void requireWhole(boolean imports) throws PhrasedException {
         Map<ConfigKey, Optional<ConfigChange.Version>> changes = new HashMap<>();
         writes.forEach(one -> changes.put(one.key(), one.version().map(LocalConfigs::stored)));
-        List<Configuration> parts = owner.parts(local);
-        Set<ConfigKey> known = imports ? local.internal().damaged(parts) : Set.of();
-        for (ConfigKey key : local.internal().damaged(parts, changes)) {
+        List<Configuration> parts = owner.parts(internal);
+        Set<ConfigKey> known = imports ? internal.damaged(parts) : Set.of();
+        for (ConfigKey key : internal.damaged(parts, changes)) {
             if (!known.contains(key)) {
                 throw new PhrasedException(
                         new Phrase(

@@ -15,6 +15,7 @@ import dev.pharos.server.service.link.configs.ConfigComparison;
 import dev.pharos.server.service.link.configs.ConfigSync;
 import dev.pharos.server.service.link.configs.DetailCheck;
 import dev.pharos.server.service.link.configs.LocalConfigs;
+import dev.pharos.server.service.link.configs.Owner;
 import dev.pharos.server.service.link.side.ConfigSide.Version;
 import dev.pharos.server.service.link.side.CopyRules;
 import dev.pharos.server.service.link.side.IoTask;
@@ -96,6 +97,7 @@ public final class MoveScan {
     private final ThisSide here;
     private final LinkSession session;
     private final LocalConfigs local;
+    private final Map<Namespace, Set<String>> ownersHere = new ConcurrentHashMap<>();
     private final Optional<DetailCheck> details;
     private final Map<Topic, Found> found = new EnumMap<>(Topic.class);
     private final Set<String> clients = ConcurrentHashMap.newKeySet();
@@ -249,13 +251,32 @@ public final class MoveScan {
         } else if (compared.there().isPresent()
                 && !isPublicOnlyAt(key, compared.here(), compared.there())
                 && !(compared.hasSameContent() && compared.hasSameDetails())) {
-            found(Topic.CONFIGURATIONS).add(key, compared.here().isPresent());
+            addDifference(compared);
         }
         // If this cluster is the source, its gray release is the newer version.
         boolean isSuperseded =
                 link.configs().direction().exports() && !compared.graysHere().isEmpty();
         if (!compared.lackedGrays().isEmpty() && !isSuperseded) {
             found(Topic.GRAY_RELEASES).add(key, !compared.graysHere().isEmpty());
+        }
+    }
+
+    /**
+     * Names the owner instead of a part whose content differs, because the link copies it as a
+     * whole.
+     */
+    private void addDifference(ConfigComparison compared) {
+        ConfigKey key = compared.key();
+        Optional<String> owner =
+                compared.there()
+                        .filter(_ -> !compared.hasSameContent())
+                        .flatMap(one -> Owner.nameOf(key, one.metadata()));
+        if (owner.isPresent()) {
+            Set<String> known =
+                    ownersHere.computeIfAbsent(key.namespace(), one -> Owner.namesIn(local, one));
+            found(Topic.CONFIGURATIONS).add(owner.get(), known.contains(owner.get()));
+        } else {
+            found(Topic.CONFIGURATIONS).add(key, compared.here().isPresent());
         }
     }
 

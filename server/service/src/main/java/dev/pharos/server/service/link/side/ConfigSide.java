@@ -67,8 +67,9 @@ public interface ConfigSide {
      * A gray release.
      *
      * @param author the user who made the last change, or an empty string if that is unknown
+     * @param modifiedSecond the time of that change in seconds since 1970, or 0 if it is unknown
      */
-    record Gray(GrayRelease.Rule rule, ConfigContent content, String author) {
+    record Gray(GrayRelease.Rule rule, ConfigContent content, String author, long modifiedSecond) {
         /** Returns whether both releases give the same clients the same content. */
         public boolean isSame(Gray other) {
             return rule.name().equals(other.rule.name()) && md5().equals(other.md5());
@@ -124,6 +125,12 @@ public interface ConfigSide {
 
     /** Returns true only if the side has a history, and the configuration does not occur in it. */
     boolean lacksHistory(ConfigKey key) throws IOException;
+
+    /**
+     * Identifies the newest history entry about a gray release of a configuration. Returns an empty
+     * string if there is no such entry, and no value if that is unknown.
+     */
+    Optional<String> lastGrayChange(ConfigKey key) throws IOException;
 
     /** Returns the gray releases of a configuration, as far as the side reveals them. */
     List<Gray> grays(ConfigKey key) throws IOException;
