@@ -70,12 +70,12 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
                 get(USER, "Shows a history row with its content")
                         .at(V1)
                         .takes(ROW, OPTIONAL_KEY)
-                        .loadsContents()
+                        .loadsHistory()
                         .blocking(this::rowV1),
                 get(USER, "Shows a history row with its content")
                         .at("/v2/cs/history", "/v3/admin/cs/history", "/v3/console/cs/history")
                         .takes(KEY, ROW)
-                        .loadsContents()
+                        .loadsHistory()
                         .blocking(r -> response(r, row(r), "history row " + r.get(ROW))),
                 get(
                                 USER,
@@ -83,7 +83,7 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
                                         + " records")
                         .at("/v2/cs/history/detail")
                         .takes(KEY, ROW)
-                        .loadsContents()
+                        .loadsHistory()
                         .blocking(this::change),
                 get(USER, "Shows a configuration as it was before its last change")
                         .at(
@@ -92,7 +92,7 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
                                 "/v3/admin/cs/history/previous",
                                 "/v3/console/cs/history/previous")
                         .takes(KEY, CONFIG_ID)
-                        .loadsContents()
+                        .loadsHistory()
                         .blocking(this::previous));
     }
 

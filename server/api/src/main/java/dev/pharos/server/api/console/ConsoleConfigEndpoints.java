@@ -249,7 +249,7 @@ public record ConsoleConfigEndpoints(
                 get(USER, "Shows an earlier version of a configuration")
                         .at("/v3/console/ops/config/version")
                         .takes(KEY, ROW)
-                        .loadsContents()
+                        .loadsHistory()
                         .answers(VersionContent.class, this::version),
                 get(USER, "Lists the gray releases of a configuration")
                         .at("/v3/console/ops/config/gray")

@@ -102,7 +102,7 @@ public record Endpoint(
 
         private Optional<Class<?>> body = Optional.empty();
         private Optional<Answer> answer = Optional.empty();
-        private boolean loadsContents;
+        private Optional<BuildLimit> buildLimit = Optional.empty();
 
         private Builder(Start start) {
             this.start = start;
@@ -158,7 +158,13 @@ public record Endpoint(
          * BuildLimit}.
          */
         public Builder loadsContents() {
-            loadsContents = true;
+            buildLimit = Optional.of(new BuildLimit());
+            return this;
+        }
+
+        /** Works like {@link #loadsContents}, for a handler that reads a former version. */
+        public Builder loadsHistory() {
+            buildLimit = Optional.of(BuildLimit.HISTORY);
             return this;
         }
 
@@ -242,13 +248,13 @@ public record Endpoint(
          * thread.
          */
         public Endpoint blocking(Function<Request, HttpResponse> handler) {
-            Function<Request, HttpResponse> answering = loadsContents ? limited(handler) : handler;
+            Function<Request, HttpResponse> answering =
+                    buildLimit.map(limit -> limited(limit, handler)).orElse(handler);
             return build(Route.Mode.BLOCKING, request -> completedStage(answering.apply(request)));
         }
 
         private static Function<Request, HttpResponse> limited(
-                Function<Request, HttpResponse> handler) {
-            BuildLimit limit = new BuildLimit();
+                BuildLimit limit, Function<Request, HttpResponse> handler) {
             return request -> limit.build(() -> handler.apply(request));
         }
 
