@@ -4,13 +4,21 @@ import static dev.pharos.testkit.database.StorageNode.publication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.config.Replacements;
 import dev.pharos.core.config.Replacements.Replacement;
+import dev.pharos.server.storage.StorageSettings;
+import dev.pharos.server.storage.dialect.DatabaseAddress;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 /**
  * Errors and options of other servers than a plain one: group replication, proxies, binary logs.
@@ -27,7 +36,13 @@ final class ServerVariantsTest {
 
     @BeforeAll
     static void startServer(@TempDir Path folder) {
-        server = MariaDb.start(folder, "--log-bin", "--server-id=1", "--binlog-format=STATEMENT");
+        server =
+                MariaDb.start(
+                        folder,
+                        "--log-bin",
+                        "--server-id=1",
+                        "--binlog-format=STATEMENT",
+                        "--skip-ssl");
     }
 
     @AfterAll
@@ -68,6 +83,42 @@ final class ServerVariantsTest {
             assertThat(node.run(publication("a", "one"))).isInstanceOf(ConfigOutcome.Done.class);
             assertThat(node.text("a")).isEqualTo("one");
         }
+    }
+
+    @Test
+    void warnsOnceIfTheServerLacksTheTlsThatTheUrlPrefers() throws SQLException {
+        assertThat(warnings("&useSSL=true"))
+                .singleElement()
+                .asString()
+                .contains("is not encrypted", "sslMode=REQUIRED");
+        assertThat(warnings("")).isEmpty();
+        assertThat(warnings("&useSSL=false")).isEmpty();
+        assertThatThrownBy(() -> warnings("&useSSL=true&requireSSL=true"))
+                .isInstanceOf(SQLException.class);
+    }
+
+    /** Connects twice, and returns the warnings about this server. */
+    private static List<String> warnings(String parameters) throws SQLException {
+        var address =
+                DatabaseAddress.of(
+                        new StorageSettings.Database(
+                                server.url("nacos") + parameters, MariaDb.USER, MariaDb.PASSWORD));
+        Logger log = (Logger) LoggerFactory.getLogger("dev.pharos.database");
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.list = new CopyOnWriteArrayList<>();
+        lines.start();
+        log.addAppender(lines);
+        try {
+            address.opener().connect().close();
+            address.opener().connect().close();
+        } finally {
+            log.detachAppender(lines);
+        }
+        return lines.list.stream()
+                .filter(line -> line.getLevel().equals(Level.WARN))
+                .map(ILoggingEvent::getFormattedMessage)
+                .filter(text -> text.contains(address.place()))
+                .toList();
     }
 
     @Test

@@ -1,9 +1,12 @@
 package dev.pharos.server.service.naming;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pharos.core.access.AccessView;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.NamingValidator;
@@ -58,19 +61,16 @@ final class InstanceServiceTest {
                     new ConfigStateMachine(
                             runtime, standard, dispatcher, new InMemoryHistoryStore()),
                     List.of());
+    private final NamingWriter writer =
+            new NamingWriter(
+                    stateMachine::submit,
+                    new InMemoryCommandLog(runtime, state),
+                    stateMachine,
+                    new NamingWriter.Limits("memory", 1 << 20, new NamingWriter.Share("", 100)),
+                    new MemoryMonitor(new FindingRegistry(), () -> StateMemoryLimits.NONE),
+                    new AccessControl(() -> AccessView.EMPTY));
     private final InstanceService service =
-            new InstanceService(
-                    runtime,
-                    new NamingValidator(1_000),
-                    new NamingWriter(
-                            stateMachine::submit,
-                            new InMemoryCommandLog(runtime, state),
-                            stateMachine,
-                            new NamingWriter.Limits(
-                                    "memory", 1 << 20, new NamingWriter.Share("", 100)),
-                            new MemoryMonitor(new FindingRegistry(), () -> StateMemoryLimits.NONE),
-                            new AccessControl(() -> AccessView.EMPTY)),
-                    stateMachine);
+            new InstanceService(runtime, new NamingValidator(1_000), writer, stateMachine);
 
     @BeforeEach
     void start() {
@@ -90,6 +90,35 @@ final class InstanceServiceTest {
     @Test
     void renewsAnInstanceByARepeatedUpdate() {
         renewedBy(() -> service.update(PLAIN, ORDERS, BEATING, false));
+    }
+
+    @Test
+    void renewsOnlyKnownEndpointsUntilTheSafeguardsAreRead() {
+        var weather = new ServiceName(Namespace.PUBLIC, "mcp-endpoints", "weather::1");
+        Instance known = Instance.at(weather, "127.0.0.1", 80);
+        Instance unknown = Instance.at(weather, "127.0.0.1", 81);
+        var beat = new HeartbeatRequest(known.address(), Optional.empty());
+        var registering = new HeartbeatRequest(unknown.address(), Optional.of(unknown));
+        var _ = service.register(PLAIN, weather, known);
+        writer.setGuard(
+                (_, _) -> {
+                    throw FaultException.unavailable(Phrase.of("not read yet"), Phrase.of("wait"));
+                });
+
+        for (int i = 0; i < 10; i++) {
+            runtime.pass(Duration.ofSeconds(5));
+            var _ = service.heartbeat(PLAIN, weather, beat);
+        }
+        assertThatThrownBy(() -> service.heartbeat(PLAIN, weather, registering))
+                .hasMessageContaining("not read yet");
+        assertThat(service.view(weather).value().instances()).containsExactly(known);
+
+        writer.setGuard(
+                (_, _) -> {
+                    throw FaultException.denied(Phrase.of("change"), "protected");
+                });
+        assertThatThrownBy(() -> service.heartbeat(PLAIN, weather, beat))
+                .hasMessageContaining("protected");
     }
 
     private void renewedBy(Runnable beat) {
