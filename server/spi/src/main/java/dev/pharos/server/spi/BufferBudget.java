@@ -89,6 +89,11 @@ public final class BufferBudget {
         return inLimit.get() + inReserve.get();
     }
 
+    /** Returns the bytes that this budget would have refused if the heap had been full. */
+    public long bytesAboveGuarantee() {
+        return Math.max(0, inLimit.get() - GUARANTEED_BYTES);
+    }
+
     /** Returns the limit together with the reserve. */
     public long capacity() {
         return maxBytes + RESERVE_BYTES;
@@ -222,6 +227,11 @@ public final class BufferBudget {
             }
             setReserved(0);
             return true;
+        }
+
+        /** Returns the size, or 0 if this holding uses the reserve. */
+        public synchronized long bytesOutsideReserve() {
+            return limited;
         }
 
         /** Adds to the size. Returns false and keeps the old size if the sum does not fit. */

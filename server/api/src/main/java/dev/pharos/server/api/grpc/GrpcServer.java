@@ -1,6 +1,7 @@
 package dev.pharos.server.api.grpc;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.api.net.LargeWrites;
 import dev.pharos.server.api.net.TcpListener;
@@ -11,6 +12,9 @@ import io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -145,6 +149,29 @@ public final class GrpcServer implements AutoCloseable {
     /** Returns the number of connected clients. */
     public int connections() {
         return (int) connections.values().stream().filter(Http2Transport::isEstablished).count();
+    }
+
+    /**
+     * Closes connections that hold about this many bytes, and returns the bytes that they held. It
+     * closes the newest connections first, so clients that keep reconnecting do not displace other
+     * clients. A connection that uses the reserve stays open.
+     */
+    public long evict(long bytes) {
+        List<GrpcConnection> candidates = new ArrayList<>(connections.keySet());
+        // An id begins with the time at which the client connected.
+        candidates.sort(Comparator.comparing(GrpcConnection::id));
+        long freed = 0;
+        while (freed < bytes && !candidates.isEmpty()) {
+            GrpcConnection newest = candidates.removeLast();
+            long held = newest.lasting().bytesOutsideReserve();
+            if (held > 0) {
+                newest.close(
+                        "this node is overloaded: data and connections together fill the heap",
+                        ConnectionEnd.REPLACED);
+                freed += held;
+            }
+        }
+        return freed;
     }
 
     public BufferBudget connectionBudget() {

@@ -60,8 +60,7 @@ import org.slf4j.LoggerFactory;
  * <p>Every state has a deadline. The exception is WORKING, which gets a deadline only after the
  * client has closed the sending half of its connection.
  *
- * <p>All methods except {@link #isOverdue} and {@link #answered} run on the event loop of the
- * connection.
+ * <p>All methods that are not marked as thread-safe run on the event loop of the connection.
  */
 final class HttpConnection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
@@ -160,7 +159,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     /** The cached body that the client is reading, if it is counted in {@link SharedBodies}. */
     private byte @Nullable [] sharedBody;
 
-    private State state = State.IDLE;
+    private volatile boolean isEvicted;
+    private volatile State state = State.IDLE;
     private volatile long deadline;
     private @Nullable IncomingRequest request;
     private @Nullable ActiveCall current;
@@ -318,6 +318,35 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** Returns whether an eviction would interrupt no further call. Thread-safe. */
+    boolean isIdleOrEvicted() {
+        return isEvicted || state == State.IDLE;
+    }
+
+    /**
+     * Ends the connection to free its memory, and returns the bytes that will be freed. A call in
+     * progress still gets its response. A connection that uses the reserve stays open. Thread-safe.
+     */
+    long evict() {
+        long bytes = lasting.bytesOutsideReserve();
+        if (bytes > 0) {
+            isEvicted = true;
+            onLoop(HttpConnection::endSoon);
+        }
+        return bytes;
+    }
+
+    private void endSoon() {
+        boolean wasIdle = state == State.IDLE;
+        drain();
+        if (wasIdle) {
+            // The client is not sending, so the connection need not linger after its last response.
+            var _ =
+                    channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
+                            .addListener(ChannelFutureListener.CLOSE);
+        }
+    }
+
     /** Runs a task on the event loop of this connection. */
     void onLoop(Consumer<HttpConnection> task) {
         channel.eventLoop().execute(() -> task.accept(this));
@@ -444,7 +473,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (response.chunks().isPresent()) {
             return active.acceptsChunks ? CHUNKED_THEN_CLOSE : CLOSE;
         }
-        return inputShut || !server.keepsAlive().get() ? CLOSE : active.persistence;
+        return inputShut || isEvicted || !server.keepsAlive().get() ? CLOSE : active.persistence;
     }
 
     /** Counts a response until it is written. Returns an error response if it does not fit. */
@@ -527,7 +556,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         releaseResponse();
-        if (last) {
+        if (last || isEvicted) {
             end();
         } else {
             await(State.IDLE, server.limits().timeouts().idle());

@@ -11,6 +11,8 @@ import io.netty.channel.Channel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -128,6 +130,26 @@ public final class HttpServer implements AutoCloseable {
     @Override
     public void close() {
         drain(Duration.ZERO);
+    }
+
+    /**
+     * Ends connections that hold about this many bytes, idle connections first. Returns the bytes
+     * that they hold.
+     */
+    public long evict(long bytes) {
+        Deque<HttpConnection> candidates = new ArrayDeque<>();
+        for (HttpConnection connection : parts.connections()) {
+            if (connection.isIdleOrEvicted()) {
+                candidates.addFirst(connection);
+            } else {
+                candidates.addLast(connection);
+            }
+        }
+        long freed = 0;
+        while (freed < bytes && !candidates.isEmpty()) {
+            freed += candidates.removeFirst().evict();
+        }
+        return freed;
     }
 
     public BufferBudget connectionBudget() {

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.naming.ConnectionEnd;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.Socket;
@@ -22,6 +23,23 @@ final class LivenessTest {
     @AfterEach
     void stop() {
         engine.close();
+    }
+
+    @Test
+    void evictsOnlyAsManyClientsAsNeededAndExpectsThemBack() {
+        engine.probe().setUp(SETUP);
+        engine.probe().setUp(SETUP);
+        assertThat(engine.server.evict(1)).as("connections in the reserve").isZero();
+        handler.connected.forEach(one -> one.lasting().resize(1 << 20));
+
+        assertThat(engine.server.evict(1)).isEqualTo(1 << 20);
+
+        await().until(() -> engine.server.connectionBudget().used(), used -> used == 1 << 20);
+        await().untilAsserted(
+                        () ->
+                                assertThat(handler.disconnected)
+                                        .extracting(GrpcConnection::end)
+                                        .containsExactly(ConnectionEnd.REPLACED));
     }
 
     @Test

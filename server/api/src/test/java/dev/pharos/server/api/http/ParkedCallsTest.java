@@ -20,6 +20,28 @@ final class ParkedCallsTest {
     private static final Duration DRAIN = Duration.ofSeconds(30);
 
     @Test
+    void evictsIdleConnectionsFirstAndStillAnswersParkedCalls() throws IOException {
+        // A connection with such a long request does not fit into the reserve.
+        String padding = "&pad=" + "x".repeat(30_000);
+        try (RunningServer server = RunningServer.standard()) {
+            RawHttpClient small = server.connect();
+            RawHttpClient polling = server.connect().ask("GET", "/t/park?id=a" + padding);
+            RawHttpClient idle = server.connect().ask("GET", "/t/big?bytes=1" + padding);
+            idle.response();
+            await().untilAsserted(() -> assertThat(server.parked).containsKey("a"));
+
+            assertThat(server.server.evict(1)).isPositive();
+            assertThat(idle.isEnded()).isTrue();
+
+            assertThat(server.server.evict(Long.MAX_VALUE)).isPositive();
+            server.answerParked("a", "last");
+            assertThat(polling.response().body()).isEqualTo("last");
+            assertThat(polling.isEnded()).isTrue();
+            assertThat(small.ask("GET", "/t/echo").response().closes()).isFalse();
+        }
+    }
+
+    @Test
     void releasesParkedCallsWhenTheirClientsGo() throws IOException {
         try (RunningServer server = RunningServer.standard()) {
             int threads = Thread.activeCount();

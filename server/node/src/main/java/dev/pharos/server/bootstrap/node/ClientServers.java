@@ -97,7 +97,10 @@ record ClientServers(NodeCore node, EventLoops loops) {
                         payloads,
                         node.meters().requests()::rpc,
                         node.runtime()::millis);
-        node.buffers().addPort(server.connectionBudget(), List.of(server.requestBudget()));
+        var port =
+                new NodeBuffers.Port(
+                        server.connectionBudget(), /* hasSessions= */ true, server::evict);
+        node.buffers().addPort(port, List.of(server.requestBudget()));
         node.buffers().addOtherUse(server::unreadBytes);
         server.limitUnreadTo(node.buffers()::freeBytes);
         return server;
@@ -116,7 +119,10 @@ record ClientServers(NodeCore node, EventLoops loops) {
                                     .http(done.method(), done.route(), done.status(), done.nanos());
                             node.components().accessListener().answered(done);
                         });
-        node.buffers().addPort(server.connectionBudget(), server.messageBudgets());
+        var port =
+                new NodeBuffers.Port(
+                        server.connectionBudget(), /* hasSessions= */ false, server::evict);
+        node.buffers().addPort(port, server.messageBudgets());
         return server;
     }
 

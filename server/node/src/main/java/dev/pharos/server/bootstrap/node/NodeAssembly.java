@@ -72,11 +72,9 @@ public final class NodeAssembly implements AutoCloseable {
         node.onClose(loops::close);
         try {
             node.onClose(node.buffers().watch(node.runtime(), node.findings())::close);
-            node.services()
-                    .memory()
-                    .gauges()
-                    .forEach(gauge -> node.buffers().addOtherUse(gauge::used));
-            node.buffers().addOtherUse(node.state().configs()::historyBytes);
+            node.services().memory().gauges().forEach(gauge -> node.buffers().addData(gauge::used));
+            node.buffers().addData(node.state().configs()::historyBytes);
+            node.services().memory().addCheck(node.buffers()::evictConnections);
             ClientServers servers = new ClientServers(node, loops);
             UdpSubscriptions udp = servers.openUdp();
             this.firstAdmin =

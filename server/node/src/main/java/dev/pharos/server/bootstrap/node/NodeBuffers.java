@@ -9,18 +9,24 @@ import dev.pharos.server.spi.finding.FindingWatch;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Knows all {@link BufferBudget}s of a node. It provides their gauges, reports their refusals, and
  * limits the memory that the ports for clients use together.
  */
 final class NodeBuffers {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeBuffers.class);
+
     /**
      * The finding stays for this many checks after the last refusal, so that it does not flicker.
      */
@@ -32,6 +38,10 @@ final class NodeBuffers {
      */
     private static final int HEAP_PERCENT = 85;
 
+    private static final long USABLE_BYTES = Runtime.getRuntime().maxMemory() / 100 * HEAP_PERCENT;
+
+    private final List<Port> ports = new CopyOnWriteArrayList<>();
+    private final List<LongSupplier> data = new CopyOnWriteArrayList<>();
     private final List<LongSupplier> otherUses = new CopyOnWriteArrayList<>();
     private final List<BufferBudget> all = new CopyOnWriteArrayList<>();
 
@@ -45,6 +55,16 @@ final class NodeBuffers {
     private final Map<BufferBudget, Long> seenRefusals = new HashMap<>();
     private List<Finding> current = List.of();
     private int quietChecks;
+
+    /**
+     * The connections of a TCP port for clients.
+     *
+     * @param hasSessions whether a client must register and subscribe again after it has lost its
+     *     connection
+     * @param evict ends connections that hold about the given bytes, and returns the bytes that
+     *     they hold
+     */
+    record Port(BufferBudget budget, boolean hasSessions, LongUnaryOperator evict) {}
 
     /**
      * Adds a budget that has only its own limit. Busy clients cannot take its memory, so they do
@@ -62,13 +82,46 @@ final class NodeBuffers {
     }
 
     /** Adds the budgets of a TCP port for clients. */
-    void addPort(BufferBudget ofConnections, List<BufferBudget> ofMessages) {
-        addForClients(ofConnections);
-        connections.add(ofConnections);
+    void addPort(Port port, List<BufferBudget> ofMessages) {
+        ports.add(port);
+        ports.sort(Comparator.comparing(Port::hasSessions));
+        addForClients(port.budget());
+        connections.add(port.budget());
         ofMessages.forEach(this::addForClients);
     }
 
-    /** Counts memory that no budget holds, such as the stored data. */
+    /** Counts the memory of one kind of data. */
+    void addData(LongSupplier bytes) {
+        data.add(bytes);
+        addOtherUse(bytes);
+    }
+
+    /**
+     * Ends connections if the data has grown into their memory. Refusing the data would not be
+     * enough, because a node must accept the writes of other nodes.
+     *
+     * <p>Requests and responses do not count here, so a burst of traffic ends no connection.
+     */
+    void evictConnections() {
+        long excess =
+                data.stream().mapToLong(LongSupplier::getAsLong).sum()
+                        + ports.stream().mapToLong(port -> port.budget().used()).sum()
+                        - USABLE_BYTES;
+        for (Port port : ports) {
+            long wanted = Math.min(excess, port.budget().bytesAboveGuarantee());
+            long freed = wanted > 0 ? port.evict().applyAsLong(wanted) : 0;
+            if (freed > 0) {
+                LOG.warn(
+                        "closing connections, because data and connections together fill the heap;"
+                                + " raise JVM_XMX: state={} bytes={}",
+                        port.budget().name(),
+                        freed);
+                excess -= freed;
+            }
+        }
+    }
+
+    /** Counts memory that no budget holds. */
     void addOtherUse(LongSupplier bytes) {
         otherUses.add(bytes);
     }
@@ -77,7 +130,7 @@ final class NodeBuffers {
      * Returns how many more bytes the ports may use. The result is negative if they use too much.
      */
     long freeBytes() {
-        long free = Runtime.getRuntime().maxMemory() / 100 * HEAP_PERCENT;
+        long free = USABLE_BYTES;
         for (BufferBudget budget : all) {
             free -= budget.used();
         }
