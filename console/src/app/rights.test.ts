@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Permission, Rights } from '../api/access';
-import { mayWrite, mayWriteIn, resourceOf } from './rights';
+import { allAiOf, mayWrite, mayWriteIn, resourceOf } from './rights';
 
 const rights = (resource: string, action: Permission['action']): Rights => ({
   username: 'ann',
@@ -15,6 +15,12 @@ test('follows the patterns of permissions', () => {
   expect(mayWrite(rights('dev:*:*', 'r'), orders)).toBe(false);
   expect(mayWrite(rights('dev:G:naming/*', 'rw'), orders)).toBe(false);
   expect(mayWrite(rights('dev:G:config/ordersXyaml', 'rw'), orders)).toBe(false);
+});
+
+test('knows the permissions for the AI registry', () => {
+  expect(mayWrite(rights('dev:*:ai/*', 'rw'), allAiOf('dev'))).toBe(true);
+  expect(mayWrite(rights(':DEFAULT_GROUP:ai/*', 'rw'), allAiOf(''))).toBe(true);
+  expect(mayWrite(rights('dev:DEFAULT_GROUP:*', 'rw'), allAiOf('dev'))).toBe(false);
 });
 
 test('tells a group with a colon from another', () => {

@@ -22,9 +22,12 @@ function groupOf(resource: string): string | undefined {
 
 /** Compares groups alone too: they may contain colons, so `dev:shop:*` would fit `dev:shop:secret:…`. */
 function matches(pattern: string, resource: string): boolean {
-  const whole = pattern.startsWith(':') ? `public${pattern}` : pattern;
+  const whole = pattern.replace(/^:/, 'public:').replace(':DEFAULT_GROUP:ai/', ':*:ai/');
   return fits(whole, resource) && fits(groupOf(whole) ?? '*', groupOf(resource) ?? '');
 }
+
+/** Returns a resource that `ai/*` covers. Its group keeps other permissions for `DEFAULT_GROUP` from matching. */
+export const allAiOf = (namespaceId: string): string => `${namespaceId || 'public'}:*:ai/*`;
 
 /** Returns whether a user may change a resource. */
 export const mayWrite = (rights: Rights, resource: string): boolean =>

@@ -1,6 +1,6 @@
 import type { Kind } from '../../api/ai';
 import type { AssetKind } from '../../api/assets';
-import { resourceOf } from '../../app/rights';
+import { allAiOf, resourceOf } from '../../app/rights';
 import { needsApproval, useScope, useSession } from '../../app/session';
 
 const GROUPS: Record<Kind | AssetKind, string[]> = {
@@ -19,6 +19,6 @@ export function useWriteAccess(kind: Kind | AssetKind): 'allowed' | 'protected' 
   const hasPermission = GROUPS[kind].every((groupName) =>
     mayWrite(resourceOf('config', { namespaceId, groupName, name: '*' })),
   );
-  if (!canWrite || !hasPermission) return 'denied';
+  if (!canWrite || !(hasPermission || mayWrite(allAiOf(namespaceId)))) return 'denied';
   return needsApproval(scope, namespaceId) ? 'protected' : 'allowed';
 }

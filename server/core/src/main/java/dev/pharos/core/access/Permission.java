@@ -23,6 +23,25 @@ public record Permission(String role, String resource, String action)
     private static final Pattern EXPRESSION =
             Pattern.compile("\\.\\*:|:\\.\\*|/\\.\\*|[|()\\[\\]{}+?^$\\\\]");
 
+    /**
+     * Nacos 3 checks each request of its AI API against {@code NAMESPACE:DEFAULT_GROUP:ai/NAME}.
+     */
+    private static final Pattern ALL_AI = Pattern.compile("[^:]*:(\\*|DEFAULT_GROUP):ai/\\*");
+
+    /**
+     * Returns whether a resource pattern covers all MCP servers, agents, skills and prompts of its
+     * namespaces.
+     */
+    public static boolean isForAllAi(String resource) {
+        return ALL_AI.matcher(resource).matches();
+    }
+
+    /** Returns the same right for other resources in the same namespaces. */
+    public Permission withTarget(String group, String name) {
+        String namespace = resource.substring(0, resource.indexOf(':') + 1);
+        return new Permission(role, namespace + group + ':' + name, action);
+    }
+
     /** Returns whether a resource pattern means more in Nacos than in Pharos. */
     public static boolean isExpression(String resource) {
         return EXPRESSION.matcher(resource).find();

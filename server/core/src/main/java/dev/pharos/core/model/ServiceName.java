@@ -5,6 +5,12 @@ import dev.pharos.core.memory.SharedTexts;
 /** The namespace, group and name that identify a service. */
 public record ServiceName(Namespace namespace, String group, String name)
         implements Comparable<ServiceName> {
+    /** The group for the endpoints of MCP servers. */
+    public static final String MCP_GROUP = "mcp-endpoints";
+
+    /** The group for the endpoints of agents. */
+    public static final String AGENT_GROUP = "agent-endpoints";
+
     public static final String DEFAULT_GROUP = "DEFAULT_GROUP";
 
     /**

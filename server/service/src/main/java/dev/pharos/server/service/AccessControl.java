@@ -12,6 +12,7 @@ import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Principal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -105,7 +106,7 @@ public final class AccessControl {
                 items.stream()
                         .filter(one -> permits(caller, Action.READ, resource.apply(one)))
                         .toList();
-        if (permitted.isEmpty() && !permitsPart(caller.principal(), all)) {
+        if (permitted.isEmpty() && !permitsPart(caller, all)) {
             require(caller, Action.READ, all);
         }
         return permitted;
@@ -122,7 +123,9 @@ public final class AccessControl {
                     login,
                     "r",
                     all.toString(),
-                    one -> permits(one, Action.READ, all) || permitsPart(one, all));
+                    one ->
+                            permits(caller.with(one), Action.READ, all)
+                                    || permitsPart(caller.with(one), all));
         }
         return permits(caller, Action.READ, all);
     }
@@ -138,7 +141,7 @@ public final class AccessControl {
                     login,
                     action == Action.READ ? "r" : "w",
                     resource.toString(),
-                    one -> permits(one, action, resource));
+                    one -> permits(caller.with(one), action, resource));
         }
         return permits(caller, action, resource);
     }
@@ -161,8 +164,28 @@ public final class AccessControl {
         }
     }
 
-    private boolean permitsPart(Principal principal, Resource all) {
-        return Permission.permitPart(permissionsOf(principal), Action.READ, all);
+    private boolean permitsPart(Caller caller, Resource all) {
+        return Permission.permitPart(
+                effective(caller, permissionsOf(caller.principal())), Action.READ, all);
+    }
+
+    /**
+     * Adds the permissions that {@code ai/*} stands for in the AI API. That API reaches only the
+     * groups of its own configurations, but an MCP server can refer to any service.
+     */
+    private static List<Permission> effective(Caller caller, List<Permission> granted) {
+        if (!caller.usesAiApi()) {
+            return granted;
+        }
+        List<Permission> all = new ArrayList<>(granted);
+        for (Permission one : granted) {
+            if (Permission.isForAllAi(one.resource())) {
+                all.add(one.withTarget("*", "config/*"));
+                all.add(one.withTarget(ServiceName.MCP_GROUP, "naming/*"));
+                all.add(one.withTarget(ServiceName.AGENT_GROUP, "naming/*"));
+            }
+        }
+        return all;
     }
 
     /** Returns the permissions of all roles of a principal. */
@@ -185,16 +208,14 @@ public final class AccessControl {
     }
 
     public boolean permits(Caller caller, Action action, Resource resource) {
-        return permits(caller.principal(), action, resource);
-    }
-
-    private boolean permits(Principal principal, Action action, Resource resource) {
+        Principal principal = caller.principal();
         if (isTrusted(principal)) {
             return true;
         }
         List<String> roles = rolesOf(principal);
         return roles.contains(User.ADMIN_ROLE)
-                || Permission.permit(permissions.of(accounts.get(), roles), action, resource);
+                || Permission.permit(
+                        effective(caller, permissions.of(accounts.get(), roles)), action, resource);
     }
 
     /**

@@ -19,6 +19,8 @@ import java.util.function.Supplier;
  * @param token an access token that the client sent although no login is required. It has not been
  *     verified yet.
  * @param deadline how long the writes of this caller wait for a leader or the database
+ * @param usesAiApi whether the request is about MCP servers, agents, skills or prompts. Permissions
+ *     for {@code ai/*} apply only to such requests.
  */
 public record Caller(
         String ip,
@@ -27,7 +29,8 @@ public record Caller(
         Principal principal,
         String claimedIp,
         Optional<String> token,
-        Deadline deadline) {
+        Deadline deadline,
+        boolean usesAiApi) {
     /**
      * The user name of a caller who has access to the node's data folder. This caller has all
      * rights.
@@ -50,7 +53,7 @@ public record Caller(
 
     /** Creates a caller without an unverified token. */
     public Caller(String ip, String agent, String app, Principal principal, String claimedIp) {
-        this(ip, agent, app, principal, claimedIp, Optional.empty(), Deadline.CLIENT);
+        this(ip, agent, app, principal, claimedIp, Optional.empty(), Deadline.CLIENT, false);
     }
 
     /** Returns the authenticated user, or an empty string if no login is required. */
@@ -64,16 +67,20 @@ public record Caller(
      */
     public Caller withToken(Supplier<Optional<String>> sent) {
         return user().isEmpty()
-                ? new Caller(ip, agent, app, principal, claimedIp, sent.get(), deadline)
+                ? new Caller(ip, agent, app, principal, claimedIp, sent.get(), deadline, usesAiApi)
                 : this;
     }
 
     public Caller with(Principal known) {
-        return new Caller(ip, agent, app, known, claimedIp, Optional.empty(), deadline);
+        return new Caller(ip, agent, app, known, claimedIp, Optional.empty(), deadline, usesAiApi);
     }
 
     public Caller with(Deadline other) {
-        return new Caller(ip, agent, app, principal, claimedIp, token, other);
+        return new Caller(ip, agent, app, principal, claimedIp, token, other, usesAiApi);
+    }
+
+    public Caller inAiApi() {
+        return new Caller(ip, agent, app, principal, claimedIp, token, deadline, true);
     }
 
     /** Leaves out the token, because this text may be written to the log file. */

@@ -87,21 +87,21 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
                 request.get(IS_PART) || name.isEmpty()
                         ? one -> one.toLowerCase(Locale.ROOT).contains(part)
                         : name::equals;
-        List<Agent> found = agents.agents(request.caller(), request.get(NAMESPACE), names);
+        List<Agent> found = agents.agents(request.aiCaller(), request.get(NAMESPACE), names);
         return Results.page(
                 Page.of(found, request.get(PAGE)),
                 (json, agent) -> json.members(AgentDocuments.index(agent)));
     }
 
     private HttpResponse versions(Request request) {
-        Agent agent = agents.agent(request.caller(), request.get(AGENT));
+        Agent agent = agents.agent(request.aiCaller(), request.get(AGENT));
         return Results.list(AgentDocuments.versions(agent), JsonWriter::members);
     }
 
     private HttpResponse detail(Request request) {
         AgentService.Detail found =
                 agents.detail(
-                        request.caller(),
+                        request.aiCaller(),
                         request.get(AGENT),
                         request.get(VERSION),
                         request.get(REGISTRATION));
@@ -111,16 +111,16 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
     }
 
     private CompletionStage<?> create(Request request) {
-        return agents.create(request.caller(), request.get(NAMESPACE), card(request));
+        return agents.create(request.aiCaller(), request.get(NAMESPACE), card(request));
     }
 
     private CompletionStage<?> remove(Request request) {
-        return agents.remove(request.caller(), request.get(AGENT), request.get(VERSION));
+        return agents.remove(request.aiCaller(), request.get(AGENT), request.get(VERSION));
     }
 
     private CompletionStage<Void> update(Request request) {
         return agents.update(
-                request.caller(),
+                request.aiCaller(),
                 request.get(NAMESPACE),
                 card(request),
                 request.get(LATEST),

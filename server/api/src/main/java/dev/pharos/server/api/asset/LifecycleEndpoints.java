@@ -100,7 +100,7 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
     }
 
     HttpResponse change(Request request, UnaryOperator<Asset> change) {
-        assets.change(request.caller(), request.get(name), change);
+        assets.change(request.aiCaller(), request.get(name), change);
         return Results.ok();
     }
 
@@ -117,7 +117,7 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
                             "no version, because this request removes all versions;"
                                     + " to remove one version, add /version to the path"));
         }
-        assets.remove(request.caller(), request.get(name));
+        assets.remove(request.aiCaller(), request.get(name));
         return Results.ok();
     }
 
@@ -138,7 +138,7 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
     private String submit(Request request, boolean movesLatest) {
         AtomicReference<String> number = new AtomicReference<>("");
         assets.change(
-                request.caller(),
+                request.aiCaller(),
                 request.get(name),
                 asset -> {
                     Asset submitted = asset.submit(request.get(VERSION));

@@ -189,9 +189,12 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
                                 .answers(String.class, r -> saveDraft(r, true)),
                         put(USER, "Changes the description and the tags of a prompt")
                                 .at(paths("prompt/metadata"))
-                                .alsoAs("PUT", paths("prompt/description"))
                                 .takes(PROMPT, DESCRIPTION, TAGS)
                                 .confirms(r -> lifecycle.change(r, asset -> described(r, asset))),
+                        put(USER, "Changes the description of a prompt")
+                                .at(paths("prompt/description"))
+                                .takes(PROMPT, DESCRIPTION, TAGS)
+                                .blocking(r -> lifecycle.change(r, asset -> described(r, asset))),
                         delete(USER, "Removes a prompt with all its versions")
                                 .at(paths("prompt"))
                                 .takes(PROMPT, AssetParams.VERSION)
@@ -200,7 +203,8 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
     }
 
     private HttpResponse read(Request request) {
-        Prompt prompt = assets.prompt(request.caller(), request.get(PROMPT), request.get(SELECTOR));
+        Prompt prompt =
+                assets.prompt(request.aiCaller(), request.get(PROMPT), request.get(SELECTOR));
         return prompt.hasMd5(request.get(MD5))
                 ? HttpResponse.empty(304)
                 : Results.of(json -> json.message("data", prompt));
@@ -211,7 +215,7 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
         List<PromptSummary> all =
                 assets
                         .list(
-                                request.caller(),
+                                request.aiCaller(),
                                 Kind.PROMPT,
                                 request.get(NAMESPACE),
                                 request.get(NAMES))
@@ -223,7 +227,7 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
     }
 
     private PromptMeta meta(Request request) {
-        Entry entry = assets.get(request.caller(), request.get(PROMPT));
+        Entry entry = assets.get(request.aiCaller(), request.get(PROMPT));
         return new PromptMeta(
                 PromptSummary.of(entry),
                 entry.asset().versions().reversed().stream()
@@ -233,8 +237,8 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
 
     private PromptDetail detail(Request request, Selector selector) {
         AssetName name = request.get(PROMPT);
-        Version version = assets.version(request.caller(), name, selector);
-        Prompt prompt = assets.prompt(request.caller(), name, version);
+        Version version = assets.version(request.aiCaller(), name, selector);
+        Prompt prompt = assets.prompt(request.aiCaller(), name, version);
         return new PromptDetail(
                 PromptVersion.of(name, version),
                 prompt.template(),
@@ -253,7 +257,7 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
                         .map(number -> new Selector(Optional.of(number), Optional.empty()))
                         .map(selector -> detail(request, selector));
         return assets.draftPrompt(
-                request.caller(),
+                request.aiCaller(),
                 request.get(PROMPT),
                 new AssetService.Draft(
                         request.get(NEW_VERSION), replaces, request.get(COMMIT_MESSAGE)),

@@ -136,6 +136,10 @@ public record SkillEndpoints(AssetService assets, SkillCache cache) implements E
                                 .takes(SKILL, SELECTOR)
                                 .returns(Form.ONE, SkillContent.class)
                                 .blocking(this::content),
+                        get(USER, "Downloads any version of a skill as a zip file")
+                                .at(paths("skills/version/download"))
+                                .takes(SKILL, SELECTOR)
+                                .blocking(r -> zipFile(r.get(SKILL), anyVersion(r))),
                         post(
                                         USER,
                                         "Stores a zip file as the draft of a skill,"
@@ -170,7 +174,7 @@ public record SkillEndpoints(AssetService assets, SkillCache cache) implements E
 
     private HttpResponse download(Request request) {
         AssetName name = request.get(READ_SKILL);
-        SkillFiles skill = assets.skill(request.caller(), name, request.get(SELECTOR));
+        SkillFiles skill = assets.skill(request.aiCaller(), name, request.get(SELECTOR));
         String md5 = skill.md5();
         HttpResponse response =
                 md5.equals(request.get(MD5)) ? HttpResponse.empty(304) : zipFile(name, skill);
@@ -187,13 +191,14 @@ public record SkillEndpoints(AssetService assets, SkillCache cache) implements E
     private Page<SkillSummary> list(Request request) {
         List<Entry> all =
                 assets.list(
-                        request.caller(), Kind.SKILL, request.get(NAMESPACE), request.get(NAMES));
-        return Page.of(all, request.get(PAGE)).map(one -> summary(request.caller(), one));
+                        request.aiCaller(), Kind.SKILL, request.get(NAMESPACE), request.get(NAMES));
+        return Page.of(all, request.get(PAGE)).map(one -> summary(request.aiCaller(), one));
     }
 
     private SkillMeta meta(Request request) {
-        Entry entry = assets.get(request.caller(), request.get(SKILL));
-        return new SkillMeta(summary(request.caller(), entry), entry.asset().versions().reversed());
+        Entry entry = assets.get(request.aiCaller(), request.get(SKILL));
+        return new SkillMeta(
+                summary(request.aiCaller(), entry), entry.asset().versions().reversed());
     }
 
     private SkillSummary summary(Caller caller, Entry entry) {
@@ -223,11 +228,15 @@ public record SkillEndpoints(AssetService assets, SkillCache cache) implements E
                 problem);
     }
 
+    private SkillFiles anyVersion(Request request) {
+        AssetName name = request.get(SKILL);
+        Caller caller = request.aiCaller();
+        return assets.skill(caller, name, assets.version(caller, name, request.get(SELECTOR)));
+    }
+
     private HttpResponse content(Request request) {
         AssetName name = request.get(SKILL);
-        Caller caller = request.caller();
-        SkillFiles skill =
-                assets.skill(caller, name, assets.version(caller, name, request.get(SELECTOR)));
+        SkillFiles skill = anyVersion(request);
         return cache.json(
                 name, skill, () -> Results.of(json -> json.message("data", content(name, skill))));
     }
@@ -252,7 +261,7 @@ public record SkillEndpoints(AssetService assets, SkillCache cache) implements E
                         archive.version().or(() -> request.get(TARGET_VERSION)),
                         request.get(OVERWRITE),
                         request.get(COMMIT_MESSAGE));
-        assets.draftSkill(request.caller(), name, draft, archive.files());
+        assets.draftSkill(request.aiCaller(), name, draft, archive.files());
         return name.name();
     }
 }

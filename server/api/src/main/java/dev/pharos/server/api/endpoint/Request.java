@@ -95,6 +95,11 @@ public final class Request {
         return call.wantsCodedErrors() ? caller.with(Deadline.OPERATOR) : caller;
     }
 
+    /** Works like {@link #caller()}, for a request about MCP servers, agents, skills or prompts. */
+    public Caller aiCaller() {
+        return caller().inAiApi();
+    }
+
     /** Works like {@link #caller()}, for a call that has not reached its endpoint yet. */
     public static Caller caller(HttpCall call, Api api, Principal principal) {
         String ip = ip(call);

@@ -34,7 +34,7 @@ public record McpClientEndpoints(McpService servers) implements Endpoints {
     private static final Param<Boolean> IS_DRAFT = text("createDraft").flag().or(false);
     private static final Param<String> CLIENT_ID = Field.header("X-Nacos-Client-Id").required();
     private static final Param<HttpClient> CLIENT =
-            Param.of(r -> new HttpClient(r.caller(), r.get(CLIENT_ID)), CLIENT_ID);
+            Param.of(r -> new HttpClient(r.aiCaller(), r.get(CLIENT_ID)), CLIENT_ID);
     private static final Param<Instance.Address> ADDRESS =
             Param.of(
                     text("address").required(),
@@ -73,7 +73,7 @@ public record McpClientEndpoints(McpService servers) implements Endpoints {
         return request.get(IS_DRAFT)
                 ? CompletableFuture.completedStage(
                         UnsupportedPaths.refusal("drafts of MCP servers"))
-                : servers.release(request.caller(), request.get(NAMESPACE), request.get(SENT))
+                : servers.release(request.aiCaller(), request.get(NAMESPACE), request.get(SENT))
                         .thenApply(Results::text);
     }
 

@@ -82,12 +82,12 @@ public record McpEndpoints(McpService servers) implements Endpoints {
     }
 
     private CompletionStage<HttpResponse> create(Request request) {
-        return servers.create(request.caller(), request.get(NAMESPACE), request.get(SENT))
+        return servers.create(request.aiCaller(), request.get(NAMESPACE), request.get(SENT))
                 .thenApply(Results::text);
     }
 
     private CompletionStage<?> remove(Request request) {
-        return servers.remove(request.caller(), request.get(SERVER), request.get(VERSION));
+        return servers.remove(request.aiCaller(), request.get(SERVER), request.get(VERSION));
     }
 
     private HttpResponse list(Request request) {
@@ -96,7 +96,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                 request.get(IS_PATTERN) || name.isEmpty()
                         ? new NameExpression("mcpName", name)
                         : name::equals;
-        List<McpServer> found = servers.servers(request.caller(), request.get(NAMESPACE), names);
+        List<McpServer> found = servers.servers(request.aiCaller(), request.get(NAMESPACE), names);
         return Results.page(
                 Page.of(found, request.get(PAGE)),
                 (json, server) -> json.members(McpJson.summary(server)));
@@ -104,7 +104,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
 
     private HttpResponse detail(Request request) {
         McpService.Detail found =
-                servers.detail(request.caller(), request.get(SERVER), request.get(VERSION));
+                servers.detail(request.aiCaller(), request.get(SERVER), request.get(VERSION));
         JsonObject version = McpJson.detail(found);
         return Results.object(json -> json.members(version))
                 .withHeader(VersionDigests.HEADER, servers.digest(found));
@@ -117,7 +117,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                 new McpService.Reference(
                         request.get(NAMESPACE), id, Optional.of(sent.specification().name()));
         return servers.update(
-                request.caller(),
+                request.aiCaller(),
                 updated,
                 sent,
                 request.get(LATEST),

@@ -26,9 +26,6 @@ public record UnsupportedPaths(String feature, List<String> prefixes) implements
                     of("the import of MCP tools", "/v3/console/ai/mcp/importToolsFromMcp"),
                     of("gray releases by labels", "/v3/admin/cs/config/gray"),
                     of("subscriptions to skills", "/v3/admin/ai/skills/subscriptions"),
-                    of(
-                            "downloads of skills through the admin API",
-                            "/v3/admin/ai/skills/version/download"),
                     of("the copilot", "/v3/console/copilot"),
                     of("plugins", "/v3/admin/core/plugin", "/v3/console/plugin"));
 

@@ -35,7 +35,11 @@ record AgentRpc(AgentService agents, Executor encoder) {
 
     private CompletionStage<Payload> query(RpcCall call) {
         AgentService.Detail found =
-                agents.detail(call.caller(), name(call), call.text("version"), registration(call));
+                agents.detail(
+                        call.caller().inAiApi(),
+                        name(call),
+                        call.text("version"),
+                        registration(call));
         Supplier<JsonObject> card = () -> AgentJson.detail(found, call.caller().ip());
         int length = found.card().json().length();
         return AiRequests.detail(call, "agentCardDetailInfo", card, length, encoder);
@@ -48,7 +52,7 @@ record AgentRpc(AgentService agents, Executor encoder) {
                         registration(call).orElse(Registration.SERVICE));
         boolean isLatest = call.json().flag("setAsLatest", false);
         return RpcResponses.after(
-                agents.release(call.writer(), AiRequests.namespace(call), card, isLatest),
+                agents.release(call.writer().inAiApi(), AiRequests.namespace(call), card, isLatest),
                 call,
                 RpcResponses.success(_ -> {}));
     }

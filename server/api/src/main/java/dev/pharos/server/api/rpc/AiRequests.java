@@ -46,7 +46,7 @@ final class AiRequests {
     private static CompletionStage<Payload> answer(
             RpcCall call, String type, EndpointChange change) {
         return RpcResponses.after(
-                change.apply(new Connection(call.writer(), call.client().id())),
+                change.apply(new Connection(call.writer().inAiApi(), call.client().id())),
                 call,
                 RpcResponses.success(json -> json.text("type", type)));
     }

@@ -31,7 +31,7 @@ record McpRpc(McpService servers, Executor encoder) {
 
     private CompletionStage<Payload> query(RpcCall call) {
         McpService.Detail found =
-                servers.detail(call.caller(), reference(call), call.text("version"));
+                servers.detail(call.caller().inAiApi(), reference(call), call.text("version"));
         int length =
                 found.tools().map(String::length).orElse(0)
                         + found.resources().map(String::length).orElse(0);
@@ -50,7 +50,9 @@ record McpRpc(McpService servers, Executor encoder) {
                         call.json().object("resourceSpecification"),
                         call.json().object("endpointSpecification"));
         Namespace namespace = AiRequests.namespace(call);
-        var done = servers.release(call.writer(), namespace, McpJson.publication(namespace, sent));
+        var done =
+                servers.release(
+                        call.writer().inAiApi(), namespace, McpJson.publication(namespace, sent));
         return RpcResponses.result(done, call, (json, id) -> json.text("mcpId", id));
     }
 

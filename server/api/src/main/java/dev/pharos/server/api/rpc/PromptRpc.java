@@ -34,7 +34,8 @@ record PromptRpc(AssetService assets, Executor tasks, BuildLimit limit) implemen
                                 () ->
                                         response(
                                                 call,
-                                                assets.prompt(call.caller(), name, selector),
+                                                assets.prompt(
+                                                        call.caller().inAiApi(), name, selector),
                                                 md5)),
                 tasks);
     }

@@ -446,6 +446,15 @@ final class SkillEndpointsTest {
         assertThat(download(READ, "pdf/")).containsEntry("a.md", "edited");
     }
 
+    @Test
+    void operatorsCanDownloadADraft() throws Exception {
+        upload("", Map.of("SKILL.md", MAIN));
+
+        assertThat(download(API + "/version/download?skillName=pdf&version=0.0.1", "pdf/"))
+                .isEqualTo(Map.of("SKILL.md", MAIN));
+        assertThat(change("GET", "/version/download", "version=0.0.2")).startsWith("404 ");
+    }
+
     private void publish(Map<String, String> files) throws Exception {
         assertThat(upload("", files)).startsWith("200 ").contains("\"data\":\"pdf\"");
         assertThat(change("POST", "/submit", "")).startsWith("200 ");

@@ -223,7 +223,8 @@ final class NacosRulesTest {
     @Test
     void theDescriptionOfAPromptHasItsOwnPath() {
         ok("POST", "/v3/admin/ai/prompt?promptKey=p&template=t&version=1.0.0");
-        ok("PUT", "/v3/admin/ai/prompt/description?promptKey=p&description=greets");
+        assertThat(ok("PUT", "/v3/admin/ai/prompt/description?promptKey=p&description=greets"))
+                .contains("\"data\":\"ok\"");
         assertThat(ok("GET", "/v3/admin/ai/prompt/governance?promptKey=p")).contains("greets");
     }
 
@@ -347,6 +348,69 @@ final class NacosRulesTest {
         }
     }
 
+    @Test
+    void aReleaseOfAnMcpServerCanKeepTheLatestVersion() {
+        String server = "/v3/admin/ai/mcp?mcpName=trial";
+        String release = "{'serverSpecification':{'name':'trial','versionDetail':{'version':";
+        try (RpcProbe client = clientAt("127.0.0.1")) {
+            ask(client, "ReleaseMcpServerRequest", release + "'1','is_latest':false}}}");
+            ask(client, "ReleaseMcpServerRequest", release + "'2','is_latest':false}}}");
+            assertThat(data(server).text("version")).contains("1");
+            ok("GET", server + "&version=2");
+
+            ask(client, "ReleaseMcpServerRequest", release + "'3','is_latest':null}}}");
+            assertThat(data(server).text("version")).contains("3");
+        }
+    }
+
+    @Test
+    void aPermissionForAiOpensOnlyTheAiApiOfItsNamespace() throws Exception {
+        String writer = node.user(admin, "writer", "lab:*:ai/*", "rw");
+        String viewer = node.user(admin, "viewer", "lab:DEFAULT_GROUP:ai/*", "r");
+        String named = node.user(admin, "named", "lab:*:ai/other", "rw");
+        String card =
+                "{'name':'a','version':'1','url':'u','preferredTransport':'GRPC',"
+                        + "'protocolVersion':'1'}";
+        String server = "{'name':'m','version':'1','protocol':'mcp-sse'}";
+        for (String object :
+                List.of(
+                        "prompt?promptKey=p&template=t",
+                        "a2a?agentName=a&agentCard=" + encoded(card),
+                        "mcp?mcpName=m&serverSpecification=" + encoded(server))) {
+            String path = "/v3/admin/ai/" + object + "&namespaceId=lab";
+            String list = path.replace("?", "/list?search=blur&");
+            assertThat(as(viewer, "POST", path)).startsWith("403");
+            assertThat(as(named, "POST", path)).startsWith("403");
+            assertThat(as(writer, "POST", path + "2")).startsWith("403");
+            assertThat(as(writer, "POST", path)).startsWith("200");
+            assertThat(as(viewer, "GET", list)).contains("\"totalCount\":1");
+        }
+        assertThat(as(viewer, "GET", "/v3/admin/ai/skills/list?namespaceId=lab")).startsWith("200");
+        try (RpcProbe client = clientAt("127.0.0.1")) {
+            String all =
+                    "{'namespaceId':'lab','mcpName':'m','agentName':'a','promptKey':'p',"
+                            + "'type':'registerEndpoint','address':'127.0.0.1','port':80}";
+            askAs(writer, client, "McpServerEndpointRequest", all);
+            for (String kind : List.of("McpServer", "AgentCard", "Prompt")) {
+                askAs(viewer, client, "Query" + kind + "Request", all);
+            }
+        }
+        assertThat(as(writer, "GET", "/v1/cs/configs?tenant=lab&group=agent&dataId=a"))
+                .startsWith("403");
+        String ofOrders =
+                "/v3/admin/ai/mcp?namespaceId=lab&serverSpecification="
+                        + encoded(server)
+                        + "&endpointSpecification="
+                        + encoded("{'type':'REF','data':{'serviceName':'orders','groupName':'G'}}");
+        ok("PUT", ofOrders);
+        assertThat(as(writer, "GET", "/v3/admin/ai/mcp?namespaceId=lab&mcpName=m"))
+                .startsWith("403");
+    }
+
+    private String as(String token, String method, String path) {
+        return node.answer(method, path, "", "accessToken", token);
+    }
+
     private JsonObject data(String path) {
         return Json.parse(ok("GET", path).substring(4)).object("data").orElseThrow();
     }
@@ -378,8 +442,12 @@ final class NacosRulesTest {
     }
 
     private void ask(RpcProbe client, String type, String json) {
+        askAs(admin, client, type, json);
+    }
+
+    private static void askAs(String token, RpcProbe client, String type, String json) {
         byte[] body = json.replace('\'', '"').getBytes(UTF_8);
-        Payload request = new Payload(type, Map.of("accessToken", admin), "", body);
+        Payload request = new Payload(type, Map.of("accessToken", token), "", body);
         JsonObject answer = Json.parse(client.askLater(RpcProbe.bytes(request)).join().json());
         assertThat(answer.integer("resultCode", 0)).as(answer.text("message", "")).isEqualTo(200);
     }

@@ -55,13 +55,15 @@ public final class McpService {
      * @param resources a JSON object with the resources, or empty to keep the existing resources
      * @param address the address of the server, or empty if the server registers itself or uses
      *     another service
+     * @param wantsLatest false if a release must leave the latest version unchanged
      */
     public record Publication(
             Optional<String> id,
             McpSpecification specification,
             Optional<String> tools,
             Optional<String> resources,
-            Optional<Instance.Address> address) {}
+            Optional<Instance.Address> address,
+            boolean wantsLatest) {}
 
     /**
      * A version of an MCP server, as it is returned to clients.
@@ -131,8 +133,8 @@ public final class McpService {
     }
 
     /**
-     * Publishes a new version, marks it as the latest, and returns the id of the server. Creates
-     * the server if necessary. Fails with {@code FailedPrecondition} if the version exists.
+     * Publishes a new version, and returns the id of the server. Creates the server if necessary.
+     * Fails with {@code FailedPrecondition} if the version exists.
      */
     public CompletionStage<String> release(
             Caller caller, Namespace namespace, Publication publication) {
@@ -159,7 +161,9 @@ public final class McpService {
                     Topic.MCP_VERSION, released.title(), new Phrase("it exists already"));
         }
         VersionKey key = new VersionKey(namespace, id, released.number());
-        writer.publish(new Change(caller, key, publication, false, true), Optional.empty());
+        writer.publish(
+                new Change(caller, key, publication, false, publication.wantsLatest()),
+                Optional.empty());
         return id;
     }
 

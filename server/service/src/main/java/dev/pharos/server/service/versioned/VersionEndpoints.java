@@ -29,8 +29,8 @@ import java.util.concurrent.CompletionStage;
  * #replace}, {@link #renew} and {@link #remove} block.
  */
 public record VersionEndpoints(InstanceService instances, ServiceCatalogService catalog) {
-    public static final String MCP_GROUP = "mcp-endpoints";
-    public static final String AGENT_GROUP = "agent-endpoints";
+    public static final String MCP_GROUP = ServiceName.MCP_GROUP;
+    public static final String AGENT_GROUP = ServiceName.AGENT_GROUP;
 
     /**
      * Instance cluster settings that turn health checks off. This node may be unable to reach an

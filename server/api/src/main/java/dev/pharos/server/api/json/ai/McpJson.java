@@ -91,7 +91,10 @@ public final class McpJson {
                         description(sent)),
                 sent.tools().map(JsonObject::json),
                 sent.resources().map(JsonObject::json),
-                address);
+                address,
+                server.object(McpDocuments.VERSION_DETAIL)
+                        .map(detail -> detail.flag("is_latest", true))
+                        .orElse(true));
     }
 
     /** Returns true if the endpoint is an address, and false if it refers to a service. */
