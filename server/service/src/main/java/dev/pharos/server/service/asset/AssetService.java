@@ -168,7 +168,9 @@ public final class AssetService {
 
     private Prompt readPrompt(Caller caller, AssetName name, Selector selector) {
         if (selector.equals(Selector.LATEST)) {
-            return store.latestPrompt(caller, name).orElseThrow(() -> missing(name, selector));
+            return store.prompts()
+                    .latestPrompt(caller, name)
+                    .orElseThrow(() -> missing(name, selector));
         }
         Version version =
                 findOnline(caller, name, selector).orElseThrow(() -> missing(name, selector));
@@ -182,7 +184,7 @@ public final class AssetService {
 
     /** Returns any version of a prompt, also a draft. */
     public Prompt prompt(Caller caller, AssetName name, Version version) {
-        return store.prompt(caller, name, version.version());
+        return store.prompts().prompt(caller, name, version.version());
     }
 
     /** Returns the version that an operator asks for, whatever its status is. */

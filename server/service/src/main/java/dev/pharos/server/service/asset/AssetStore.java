@@ -40,7 +40,7 @@ record AssetStore(VersionStore store, AssetFormat format) {
     /**
      * Marks the files that Pharos has written. Their version has no file without a configuration.
      */
-    private static final String COMPLETE_TAG = "pharos.all-files-stored";
+    static final String COMPLETE_TAG = "pharos.all-files-stored";
 
     /**
      * The index of a skill, in Nacos' format.
@@ -185,7 +185,7 @@ record AssetStore(VersionStore store, AssetFormat format) {
             if (name.kind() == Kind.PROMPT) {
                 before.asset()
                         .latest()
-                        .flatMap(former -> savedEdit(caller, name, former))
+                        .flatMap(former -> prompts().savedEdit(caller, name, former))
                         .ifPresent(edits::add);
             }
             edits.add(replace(before.published(), name, published));
@@ -258,14 +258,7 @@ record AssetStore(VersionStore store, AssetFormat format) {
                         number ->
                                 Optional.ofNullable(drafted.get(name.file(number, Prompt.FILE)))
                                         .map(AssetFile::stored)
-                                        .orElseGet(
-                                                () ->
-                                                        require(
-                                                                        promptDocument(
-                                                                                caller, name,
-                                                                                number))
-                                                                .content()
-                                                                .text()));
+                                        .orElseGet(() -> prompts().text(caller, name, number)));
     }
 
     private static ConfigEdit replace(Document document, AssetName name, Optional<String> json) {
@@ -303,96 +296,25 @@ record AssetStore(VersionStore store, AssetFormat format) {
         return main.tags().orElse(List.of()).contains(COMPLETE_TAG);
     }
 
-    /** Returns a version of a prompt, with the md5 of its current fields. */
-    Prompt prompt(Caller caller, AssetName name, String version) {
-        Document document = promptDocument(caller, name, version);
-        return parse(document, Prompt.class)
-                .orElseThrow(() -> damaged(document.key()))
-                .summed(format);
-    }
-
-    /** Returns the latest version of a prompt, with the md5 of its current fields. */
-    Optional<Prompt> latestPrompt(Caller caller, AssetName name) {
-        Document latest = store.read(caller, name.published());
-        return parse(latest, Prompt.class)
-                .map(
-                        copy ->
-                                editedFile(name, require(latest), copy)
-                                        .flatMap(file -> parse(file, Prompt.class))
-                                        .orElse(copy)
-                                        .summed(format));
-    }
-
-    private Document promptDocument(Caller caller, AssetName name, String version) {
-        Document latest = store.read(caller, name.published());
-        return parse(latest, Prompt.class)
-                .filter(copy -> copy.version().equals(version))
-                .map(copy -> editedFile(name, require(latest), copy).orElse(latest))
-                .orElseGet(() -> store.read(caller, name.file(version, Prompt.FILE)));
-    }
-
-    /**
-     * Returns the file of the latest version, if it has a valid edit that NAME.json lacks. The
-     * latest version is stored in both places, and a tool may edit either place. A caller who may
-     * read NAME.json needs no permission for the file.
-     */
-    private Optional<Document> editedFile(AssetName name, Configuration latest, Prompt copy) {
-        return store.configs()
-                .internal()
-                .stored()
-                .formal(name.file(copy.version(), Prompt.FILE))
-                .filter(file -> !file.content().md5().equals(latest.content().md5()))
-                .filter(file -> isEditedLater(file, latest, copy))
-                .map(file -> new Document(file.key(), Optional.of(file)));
-    }
-
-    /**
-     * An outdated md5 shows an edit. The times decide only if the md5s do not, because a copy gets
-     * new times.
-     */
-    private boolean isEditedLater(Configuration file, Configuration latest, Prompt copy) {
-        return format.read(file.content().text(), Prompt.class)
-                .map(this::isEdited)
-                .map(
-                        isFileEdited ->
-                                isFileEdited != isEdited(copy)
-                                        ? isFileEdited
-                                        : file.modified().atMillis()
-                                                >= latest.modified().atMillis())
-                .orElse(false);
-    }
-
-    private boolean isEdited(Prompt stored) {
-        return !stored.summed(format).equals(stored);
-    }
-
-    /**
-     * Copies an edit of NAME.json to the file of its version, before another version replaces
-     * NAME.json.
-     */
-    private Optional<ConfigEdit> savedEdit(Caller caller, AssetName name, String version) {
-        Document file = store.read(caller, name.file(version, Prompt.FILE));
-        return promptDocument(caller, name, version)
-                .text()
-                .filter(text -> !file.text().equals(Optional.of(text)))
-                .map(text -> file.put(text, "text", name.name(), List.of(COMPLETE_TAG)));
+    PromptVersions prompts() {
+        return new PromptVersions(this);
     }
 
     <T> Optional<T> read(Caller caller, ConfigKey key, Class<T> type) {
         return parse(store.read(caller, key), type);
     }
 
-    private <T> Optional<T> parse(Document document, Class<T> type) {
+    <T> Optional<T> parse(Document document, Class<T> type) {
         return document.text()
                 .map(text -> format.read(text, type).orElseThrow(() -> damaged(document.key())));
     }
 
-    private static Configuration require(Document document) {
+    static Configuration require(Document document) {
         return document.config().orElseThrow(() -> damaged(document.key()));
     }
 
     /** Returns an {@code Unavailable} fault, because clients take "not found" for a deletion. */
-    private static FaultException damaged(ConfigKey key) {
+    static FaultException damaged(ConfigKey key) {
         return FaultException.unavailable(
                 new Phrase(
                                 "configuration {key}, which stores a part of a skill"

@@ -8,17 +8,17 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.config.edit.InternalConfigs;
 import dev.pharos.server.service.layout.InternalConfig;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.service.link.configs.ConfigPlan.Step;
 import dev.pharos.server.service.link.side.ConfigSide;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class OwnerCopyTest {
     private final OwnerCopy copy =
             new OwnerCopy(
-                    new InternalConfigs(null, List.of()),
+                    new InternalConfigs(null, Layouts.NONE),
                     new Owner(
                             Namespace.PUBLIC,
                             new InternalConfig(InternalConfig.Kind.SKILL, "pdf")));
