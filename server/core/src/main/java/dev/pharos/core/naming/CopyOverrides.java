@@ -10,8 +10,8 @@ import java.util.TreeMap;
  * before the edit. A starting link can then tell an edit from a change of the original, and from
  * the override of an earlier instance.
  *
- * <p>The note is the value of {@link CopyMark#LINK_KEY}, because no release lists that entry of an
- * override.
+ * <p>The note is stored under {@link CopyMark#LINK_KEY}, because every release hides that entry of
+ * an override from clients.
  */
 public final class CopyOverrides {
     private CopyOverrides() {}
@@ -37,8 +37,7 @@ public final class CopyOverrides {
             command.metadata().ifPresent(metadata::putAll);
             Instance first = unedited(listed, before).orElse(listed);
             metadata.put(CopyMark.LINK_KEY, link + " " + CopyMark.valuesOf(first));
-            // The link of another cluster cannot read the note, so its own entry stays with the
-            // edit.
+            // Also stores VALUES_KEY, because a link in another cluster cannot read the note.
             String written = listed.metadata().get(CopyMark.VALUES_KEY);
             String edited = CopyMark.valuesOf(command.applyTo(before).applyTo(listed));
             if (written != null && !written.equals(edited)) {

@@ -171,7 +171,8 @@ public final class AccessControl {
 
     /**
      * Adds the permissions that {@code ai/*} stands for in the AI API. That API reaches only the
-     * groups of its own configurations, but an MCP server can refer to any service.
+     * groups of its own configurations. Of the services, only the two groups of endpoints are
+     * covered, because an MCP server could otherwise expose any service.
      */
     private static List<Permission> effective(Caller caller, List<Permission> granted) {
         if (!caller.usesAiApi()) {

@@ -89,7 +89,7 @@ public final class BufferBudget {
         return inLimit.get() + inReserve.get();
     }
 
-    /** Returns the bytes that this budget would have refused if the heap had been full. */
+    /** Returns the used bytes above the guaranteed minimum, without the reserve. */
     public long bytesAboveGuarantee() {
         return Math.max(0, inLimit.get() - GUARANTEED_BYTES);
     }

@@ -27,7 +27,8 @@ public record EncryptionEndpoints(
         implements Endpoints {
     private static final Phrase EXPOSED =
             new Phrase(
-                    "these configurations belong to an object named cipher-*, but"
+                    "these configurations belong to a skill, a prompt,"
+                            + " an MCP server or an agent named cipher-*, but"
                             + " cannot be encrypted: {names}. Run pharos doctor to see what to"
                             + " do");
 

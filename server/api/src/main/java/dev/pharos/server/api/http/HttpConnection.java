@@ -318,7 +318,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Returns whether an eviction would interrupt no further call. Thread-safe. */
+    /** Returns whether the connection is idle, or is already being evicted. Thread-safe. */
     boolean isIdleOrEvicted() {
         return isEvicted || state == State.IDLE;
     }

@@ -79,8 +79,13 @@ public final class ConfigTransfers {
                 ids.isEmpty()
                         ? configs.search(caller, search, all).items()
                         : findAll(caller, ids, namespaceOfIds);
-        List<Configuration> chosen =
-                Stream.concat(selected.stream(), lackingParts(caller, selected)).toList();
+        // A search never fails on a missing permission. An import refuses an incomplete skill.
+        Stream<Configuration> lacking =
+                ids.isEmpty()
+                        ? configs.internal().lacking(selected).stream()
+                                .filter(part -> configs.mayRead(caller, part.key()))
+                        : lackingParts(caller, selected);
+        List<Configuration> chosen = Stream.concat(selected.stream(), lacking).toList();
         String name = "nacos_config_export_" + STAMP.format(Instant.now()) + ".zip";
         List<GrayName> leftOut = new ArrayList<>();
         chosen.forEach(config -> leftOut.addAll(grays(caller, config)));

@@ -284,7 +284,7 @@ public final class SyncPlan {
         boolean isPulled = Arrays.equals(bytes, before.getBytes(UTF_8));
         String decoded = isPulled ? before : decoder.decodeOneOfMany(file.toString(), bytes);
         // The file of an MCP server may come from another namespace.
-        String saved = JsonLayouts.ALL.copied(key, decoded, Optional.empty());
+        String saved = isPulled ? decoded : JsonLayouts.ALL.copied(key, decoded, Optional.empty());
         boolean isSame = now.isPresent() && EditorText.isSame(before, saved);
         String after = isSame ? before : EditorText.like(before, saved);
         if (!after.equals(saved)) {

@@ -4,6 +4,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.json.ai.JsonLayouts;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.migrate.Difference.Part;
 import dev.pharos.server.cli.output.ExitCodes;
@@ -16,6 +17,7 @@ import dev.pharos.server.service.link.side.ConfigSide;
 import dev.pharos.server.service.link.side.ConfigSide.Version;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -107,7 +109,7 @@ public final class Comparison {
         if (!both.grayFailure().isEmpty()) {
             grayFailure = both.grayFailure();
         }
-        if (!both.hasSameContent()) {
+        if (!both.hasSameContent() && !isAdaptedCopy(both)) {
             add(key, Part.CONTENT, other, own);
         } else if (own.equals(other)) {
             compareServed(both, own);
@@ -118,6 +120,18 @@ public final class Comparison {
         if (!both.hasSameGrays()) {
             add(key, Part.GRAY, md5(both.graysThere()), md5(both.graysHere()));
         }
+    }
+
+    /**
+     * Returns whether the node has what an import writes, such as a private copy of a public skill.
+     */
+    private static boolean isAdaptedCopy(ConfigComparison both) {
+        return both.there()
+                .map(
+                        one ->
+                                JsonLayouts.ALL.copied(
+                                        both.key(), one.content().text(), Optional.empty()))
+                .equals(both.here().map(one -> one.content().text()));
     }
 
     /** Checks that clients really get the content that both servers have stored. */

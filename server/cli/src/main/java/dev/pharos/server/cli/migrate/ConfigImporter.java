@@ -2,6 +2,7 @@ package dev.pharos.server.cli.migrate;
 
 import static java.net.HttpURLConnection.HTTP_CONFLICT;
 
+import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
@@ -24,7 +25,6 @@ import dev.pharos.server.service.link.side.IoTask;
 import dev.pharos.server.service.link.side.RefusedException;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -96,10 +96,15 @@ record ConfigImporter(
         }
         Map<InternalConfig, Queue<Part>> objects = new ConcurrentHashMap<>();
         ParallelTasks.forEach(keys, progress, key -> importConfig(key, objects));
+        List<ConfigKey> unread =
+                keys.stream().filter(key -> report.isOpen(Phrase.of(key))).toList();
+        Set<ConfigKey> present =
+                objects.isEmpty() ? Set.of() : target.configs().md5s(namespace).keySet();
+        List<ConfigKey> own = present.stream().filter(key -> !keys.contains(key)).toList();
         ParallelTasks.forEach(
                 objects.entrySet(),
                 progress,
-                one -> importObject(namespace, one.getKey(), one.getValue()));
+                one -> importObject(one.getKey(), List.copyOf(one.getValue()), unread, own));
     }
 
     private void importConfig(ConfigKey key, Map<InternalConfig, Queue<Part>> objects)
@@ -142,13 +147,17 @@ record ConfigImporter(
     /**
      * Imports no part if the node has changed a part. Otherwise it writes the indexes last, and
      * stops at the first failure, so that no index lists a missing file.
+     *
+     * @param unread the configurations that could not be read
+     * @param own the configurations that only the node has
      */
-    private void importObject(Namespace namespace, InternalConfig owner, Collection<Part> parts)
+    private void importObject(
+            InternalConfig owner, List<Part> parts, List<ConfigKey> unread, List<ConfigKey> own)
             throws IOException {
         Phrase name =
                 new Phrase("{owner} in {namespace}")
                         .with("owner", owner.phrase())
-                        .with("namespace", namespace);
+                        .with("namespace", parts.getFirst().key().namespace());
         if (parts.stream().anyMatch(Part::isKept)) {
             report.kept(Kind.CONFIGURATIONS, name, CHANGED_HERE);
             return;
@@ -156,7 +165,13 @@ record ConfigImporter(
         Set<ConfigKey> listed = new HashSet<>();
         parts.forEach(part -> listed.addAll(part.listed()));
         Optional<ConfigKey> failed =
-                listed.stream().filter(key -> report.isOpen(Phrase.of(key))).findAny();
+                unread.stream()
+                        .filter(
+                                key ->
+                                        listed.contains(key)
+                                                || InternalConfig.of(key, ConfigMetadata.NONE)
+                                                        .equals(Optional.of(owner)))
+                        .findAny();
         if (failed.isPresent()) {
             report.leaveOut(
                     name, new Phrase("its part {key} was not imported").with("key", failed.get()));
@@ -168,7 +183,26 @@ record ConfigImporter(
                                 Comparator.comparing((Part part) -> !part.listed().isEmpty())
                                         .thenComparing(part -> !listed.contains(part.key())))
                         .toList();
-        report.guard(Kind.CONFIGURATIONS, name, () -> writeInOrder(ordered));
+        report.guard(
+                Kind.CONFIGURATIONS,
+                name,
+                () -> {
+                    requireNoNamesake(owner, ordered.getLast().key(), own);
+                    writeInOrder(ordered);
+                });
+    }
+
+    private void requireNoNamesake(InternalConfig owner, ConfigKey index, List<ConfigKey> own)
+            throws IOException {
+        for (ConfigKey key : own) {
+            if (JsonLayouts.ALL.areNamesakes(index, key)
+                    && target.configs()
+                            .read(key)
+                            .flatMap(one -> InternalConfig.of(key, one.metadata()))
+                            .equals(Optional.of(owner))) {
+                throw new PhrasedException(owner.existsWithAnotherId());
+            }
+        }
     }
 
     private void writeInOrder(List<Part> parts) throws IOException {
@@ -197,7 +231,10 @@ record ConfigImporter(
         if (JsonLayouts.ALL.makesPublic(key, text, replaced)) {
             report.leaveOut(
                     new Phrase("the scope in {key}").with("key", key),
-                    new Phrase("the copy of a public skill is private"));
+                    new Phrase(
+                            "the skill is public at the source, but its copy is"
+                                    + " private; if the copy should be public, change its scope"
+                                    + " in the console"));
         }
         var wanted =
                 new Version(

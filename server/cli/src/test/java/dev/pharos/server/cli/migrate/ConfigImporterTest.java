@@ -48,10 +48,12 @@ final class ConfigImporterTest {
 
     @Test
     void copyIsPrivate() {
-        assertThat(runImport(0)).contains("the copy of a public skill is private");
+        assertThat(runImport(0)).contains("its copy is private");
 
         assertThat(target.read(FILES, "SKILL.md")).isEqualTo("of the source");
         assertThat(target.read("skill_pdf", "pharos_state.json")).contains("PRIVATE");
+        CliNode.run("migrate compare --nacos % --server %", address(source), address(target))
+                .exits(0);
     }
 
     @Test
@@ -61,6 +63,16 @@ final class ConfigImporterTest {
         assertThat(runImport(1)).contains("skill pdf in public");
         assertThat(target.answer("GET", "/v3/admin/cs/config/list", ""))
                 .contains("\"totalCount\":1");
+    }
+
+    @Test
+    void refusesAnMcpServerThatExistsWithAnotherId() {
+        String form = "serverSpecification={'name':'w','protocol':'stdio','version':'1'%s}";
+        String id = ",'id':'00000000-0000-4000-8000-000000000000'";
+        source.answer("POST", "/v3/admin/ai/mcp", form.formatted(id).replace('\'', '"'));
+        target.answer("POST", "/v3/admin/ai/mcp", form.formatted("").replace('\'', '"'));
+
+        assertThat(runImport(2)).contains("MCP server w exists already with another id");
     }
 
     @Test

@@ -16,9 +16,9 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -97,12 +97,8 @@ public record AuditService(
     public List<Change> changes(Caller caller, Filter filter) {
         access.requireAdmin(caller, new Phrase("the audit trail"));
 
-        Function<HistoryRow, String> changed = settings.reader();
         Stream<Change> ofConfigs =
-                filter.subject().equals("others")
-                        ? Stream.empty()
-                        : HistoryAction.of(configs.historyRows())
-                                .map(action -> change(action, changed));
+                filter.subject().equals("others") ? Stream.empty() : configChanges();
         Stream<Change> others =
                 filter.subject().equals("configs")
                         ? Stream.empty()
@@ -119,6 +115,11 @@ public record AuditService(
                                 seen.add(
                                         new AuditEntry(
                                                 0, one.atMillis(), one.author(), one.change())));
+    }
+
+    private Stream<Change> configChanges() {
+        Map<HistoryRow, String> changed = settings.recent();
+        return HistoryAction.of(configs.historyRows()).map(action -> change(action, changed));
     }
 
     /** Returns the latest changes of one source that match the filter, newest first. */
@@ -155,7 +156,7 @@ public record AuditService(
                 Phrase.decode(entry.stored()));
     }
 
-    private static Change change(HistoryAction action, Function<HistoryRow, String> settings) {
+    private static Change change(HistoryAction action, Map<HistoryRow, String> settings) {
         HistoryRow row = action.newest();
         return new Change(
                 "history-" + row.number(),

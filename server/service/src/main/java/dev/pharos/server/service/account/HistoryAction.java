@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -100,12 +99,14 @@ record HistoryAction(List<HistoryRow> rows) {
         return rows.getFirst();
     }
 
-    /** Describes the action. {@code settings} returns the settings that a row has changed. */
-    Phrase describe(Function<HistoryRow, String> settings) {
+    /** Describes the action. {@code settings} has the settings that each row has changed. */
+    Phrase describe(Map<HistoryRow, String> settings) {
         String changed =
                 owner(newest()).isEmpty()
                         ? ""
-                        : rows.stream().map(settings).collect(Collectors.joining());
+                        : rows.stream()
+                                .map(row -> settings.getOrDefault(row, ""))
+                                .collect(Collectors.joining());
         return changed.isEmpty() ? describe() : describe().plus(changed);
     }
 

@@ -7,13 +7,13 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -25,7 +25,9 @@ import java.util.stream.Collectors;
  * <p>The class is thread-safe, and blocks while it reads the history.
  */
 public final class SettingChanges {
-    private static final int CACHED_MAX = 5_000;
+    /** Only this many of the newest rows are described, because each row costs two reads. */
+    private static final int ROWS_MAX = 1_000;
+
     private static final int NAMED_MAX = 6;
 
     private final ConfigStateMachine configs;
@@ -40,29 +42,31 @@ public final class SettingChanges {
     }
 
     /**
-     * Returns a function for one listing. For each row, the function returns a text such as {@code
-     * scope=PUBLIC}, or an empty string. It stops reading after the first failure, so that the
-     * audit trail stays available while the database is down.
+     * Returns a text such as {@code scope=PUBLIC} for the newest rows. Stops reading after the
+     * first failure, so that the audit trail stays available while the database is down.
      */
-    Function<HistoryRow, String> reader() {
-        if (known.size() > CACHED_MAX) {
-            known.clear();
-        }
-        AtomicBoolean hasFailed = new AtomicBoolean();
-        return row -> {
-            if (isChange(row) && !known.containsKey(row) && !hasFailed.get()) {
-                try {
-                    describe(row).ifPresent(text -> known.put(row, text));
-                } catch (FaultException _) {
-                    hasFailed.set(true);
+    Map<HistoryRow, String> recent() {
+        List<HistoryRow> rows =
+                configs.historyRows()
+                        .filter(this::isChange)
+                        .sorted(Comparator.comparingLong(HistoryRow::number).reversed())
+                        .limit(ROWS_MAX)
+                        .toList();
+        known.keySet().retainAll(Set.copyOf(rows));
+        try {
+            for (HistoryRow row : rows) {
+                if (!known.containsKey(row)) {
+                    known.put(row, describe(row).orElse(""));
                 }
             }
-            return isChange(row) ? known.getOrDefault(row, "") : "";
-        };
+        } catch (FaultException _) {
+            // The remaining entries are shown without their settings.
+        }
+        return Map.copyOf(known);
     }
 
     private boolean isChange(HistoryRow row) {
-        return row.operation() == HistoryRow.Operation.UPDATE
+        return row.operation() != HistoryRow.Operation.DELETE
                 && row.gray().isEmpty()
                 && layouts.storesSettings(row.key());
     }
@@ -70,6 +74,13 @@ public final class SettingChanges {
     private Optional<String> describe(HistoryRow row) {
         Function<ConfigContent, Optional<Map<String, String>>> parse =
                 content -> layouts.settings(row.key(), content.text());
+        if (row.operation() == HistoryRow.Operation.INSERT) {
+            // A skill from Nacos gets its state with its first change, which may make it public.
+            return contentOf(row)
+                    .filter(first -> layouts.makesPublic(row.key(), first.text(), Optional.empty()))
+                    .flatMap(parse)
+                    .map(first -> difference(Map.of(), first));
+        }
         var after = contentAfter(row).flatMap(parse);
         return contentOf(row)
                 .flatMap(parse)

@@ -189,6 +189,10 @@ public final class ConfigService {
         return editor.rules().internal();
     }
 
+    public boolean mayRead(Caller caller, ConfigKey key) {
+        return log.access().permits(caller, Action.READ, Resource.of(key));
+    }
+
     /**
      * Removes the gray release that selects clients by IP address, which Nacos calls a beta
      * release. Fails with {@code NotFound} if there is none.

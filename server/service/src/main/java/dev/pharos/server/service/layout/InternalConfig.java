@@ -78,6 +78,12 @@ public record InternalConfig(Kind kind, String name) {
                 .with("path", "/v3/admin/ai/" + path);
     }
 
+    public Phrase existsWithAnotherId() {
+        return new Phrase("{owner} exists already with another id. To delete it first, {remedy}")
+                .with("owner", phrase())
+                .with("remedy", remedy());
+    }
+
     /** Returns the kind and the name, such as "skill pdf". */
     public Phrase phrase() {
         Phrase phrase =

@@ -51,7 +51,7 @@ public interface Layout {
     /** Returns whether a key can belong to this layout. The metadata decides whether it does. */
     boolean mayStore(ConfigKey key);
 
-    /** Returns whether two different keys of one name show that two objects have this name. */
+    /** Returns whether two keys of objects with the same name belong to different objects. */
     default boolean areNamesakes(ConfigKey one, ConfigKey other) {
         return false;
     }

@@ -570,7 +570,7 @@ public enum FindingKind {
             WARNING,
             CLUSTER,
             "some skills, prompts, MCP servers or agents are damaged ({count}),"
-                    + " because a configuration is missing or invalid.\nThe first are: {names}",
+                    + " because a configuration is missing or invalid.\nExamples: {names}",
             "roll the named configuration back in its history.\nOr delete the whole"
                     + " object on the console's page AI registry, and publish it again"),
     AI_ENTRY_IN_CLEAR(
@@ -578,7 +578,7 @@ public enum FindingKind {
             CLUSTER,
             "some skills, prompts, MCP servers or agents named cipher-* cannot be"
                     + " encrypted ({count}), because their configurations do not have that"
-                    + " prefix.\nThe first are: {names}",
+                    + " prefix.\nExamples: {names}",
             "publish a skill or prompt under a shorter name, and delete the old skill"
                     + " or prompt.\nMove the secrets of an MCP server or an agent into a"
                     + " configuration named cipher-*, and rename the server or agent"),

@@ -31,8 +31,6 @@ import java.util.stream.Stream;
  * <p>The class checks no permissions. It is thread-safe, and may block while it parses contents.
  */
 public record InternalConfigs(ConfigStateMachine stored, Layouts layouts) {
-    private static final Phrase DUPLICATE =
-            new Phrase("{owner} exists already with another id. To delete it first, {remedy}");
     private static final Phrase DAMAGE =
             new Phrase(
                     "{owner} needs this configuration, which would be missing or invalid."
@@ -171,7 +169,7 @@ public record InternalConfigs(ConfigStateMachine stored, Layouts layouts) {
         return refusal(
                         owner,
                         changes.keySet().stream().filter(key -> createsNamesake(key, staying)),
-                        DUPLICATE)
+                        owner.existsWithAnotherId())
                 .or(() -> refusal(owner, newlyDamaged(parts, changes).stream(), DAMAGE))
                 .or(() -> refusal(owner, disclosing(changes), DISCLOSURE));
     }

@@ -126,8 +126,8 @@ public final class ConfigSync {
 
     /**
      * Lets the next run make withheld writes, and returns the names of their configurations. An
-     * empty list selects all of them. A part of an {@link Owner} selects all its parts. So does the
-     * name of the owner, which then replaces the names of the parts in the result.
+     * empty list selects all of them. A part of an {@link Owner} selects all its parts. The name of
+     * an owner also selects all its parts. The result then contains only that name.
      */
     public List<String> approve(List<String> names) {
         List<Step> steps = new ArrayList<>();

@@ -141,7 +141,9 @@ final class PlannedWrites {
                 known.get(step).ifPresent(owner -> owners.put(step.key(), owner));
             } else {
                 findOwner(step.key());
-                known.put(step, Optional.ofNullable(owners.get(step.key())));
+                if (!blocked.contains(step.key())) {
+                    known.put(step, Optional.ofNullable(owners.get(step.key())));
+                }
             }
         }
     }

@@ -38,8 +38,7 @@ record PublicCopies(LocalConfigs local, ConfigSide other, LinkView.Entry entry) 
         boolean isRecorded = !entry.synced(item).isBlank();
         Optional<Version> here =
                 local.internal().find(key).map(one -> new Version(one.content(), one.metadata()));
-        if (known.phase() == Phase.KEPT
-                || here.filter(one -> !one.content().isReadable()).isPresent()) {
+        if (here.filter(one -> !one.content().isReadable()).isPresent()) {
             return List.of();
         }
         if (known.last().isEmpty()) {
@@ -52,6 +51,9 @@ record PublicCopies(LocalConfigs local, ConfigSide other, LinkView.Entry entry) 
         Optional<Version> there = wasEqual ? here : other.read(key);
         Optional<Version> source = imports ? there : here;
         Optional<Version> target = imports ? here : there;
+        if (known.phase() == Phase.KEPT && source.isEmpty()) {
+            return List.of(); // the link has kept this copy during a mass removal
+        }
         Optional<Version> hidden = asPrivate(key, target);
         boolean isPublic = !hidden.equals(target);
         boolean areBothPublic = isPublic && !asPrivate(key, source).equals(source);

@@ -81,7 +81,10 @@ record ReplacedMarks(LocalConfigs local, ConfigSide other) {
                 .toList();
     }
 
-    /** Returns whether a mark is in the list, or is older than a full list of the same side. */
+    /**
+     * Returns whether the list contains the mark, or contains {@value #MARKS_MAX} newer marks of
+     * the same side.
+     */
     static boolean covers(List<String> marks, String mark) {
         long second = secondOf(mark);
         long newer =

@@ -137,10 +137,7 @@ public interface OtherSide extends AutoCloseable {
      */
     boolean keepsMarks();
 
-    /**
-     * Returns whether the server stores an edit apart from the instance, so that the edit outlasts
-     * it.
-     */
+    /** Returns whether the server keeps an edit after the instance has deregistered. */
     boolean hasOverrides();
 
     /** Returns the clients that subscribe to a service, without links. */
