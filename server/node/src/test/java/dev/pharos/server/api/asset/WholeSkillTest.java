@@ -110,13 +110,16 @@ final class WholeSkillTest {
         assertThat(download("public")).contains("of the source");
     }
 
-    @Test
-    void consoleRefusesAnEditThatBreaksTheIndex() {
-        assertThat(
-                        node.answer(
-                                "PATCH",
-                                "/v3/console/ops/config",
-                                "groupName=skill_pdf&dataId=skill_index.json&content=x"))
+    @ParameterizedTest
+    @CsvSource({
+        "skill_pdf,skill_index.json,x",
+        "skill_pdf,skill_index.json,{}",
+        GROUP + ",SKILL.md,x"
+    })
+    void consoleRefusesAnEditThatBreaksAPart(String group, String dataId, String content) {
+        String edit = "groupName=" + group + "&dataId=" + dataId + "&content=" + content;
+
+        assertThat(node.answer("PATCH", "/v3/console/ops/config", edit))
                 .startsWith("4")
                 .contains("skill pdf needs");
     }

@@ -303,6 +303,15 @@ final class McpEndpointsTest {
                 .doesNotContain("7002");
     }
 
+    @Test
+    void removesAServerWhoseListOfVersionsDoesNotParse() {
+        String id = created(node.answer("POST", API, server("stdio", "1")));
+        node.publish("mcp-server-versions", id + "-mcp-versions.json", "junk");
+
+        assertThat(node.answer("DELETE", API + "?mcpName=weather", "")).startsWith("200 ");
+        assertThat(node.answer("GET", "/v3/admin/cs/config/list", "")).contains("\"totalCount\":0");
+    }
+
     private String copyToTest(String way, String id) throws Exception {
         String configs = "/v3/admin/cs/config";
         node.answer("POST", "/v3/admin/core/namespace", "namespaceId=test&namespaceName=test");

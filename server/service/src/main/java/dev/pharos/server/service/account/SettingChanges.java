@@ -4,9 +4,11 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +31,7 @@ public final class SettingChanges {
     private static final int ROWS_MAX = 1_000;
 
     private static final int NAMED_MAX = 6;
+    private static final String UNKNOWN = " values=unavailable";
 
     private final ConfigStateMachine configs;
     private final Layouts layouts;
@@ -53,6 +56,7 @@ public final class SettingChanges {
                         .limit(ROWS_MAX)
                         .toList();
         known.keySet().retainAll(Set.copyOf(rows));
+        Map<HistoryRow, String> texts = new HashMap<>();
         try {
             for (HistoryRow row : rows) {
                 if (!known.containsKey(row)) {
@@ -60,9 +64,10 @@ public final class SettingChanges {
                 }
             }
         } catch (FaultException _) {
-            // The remaining entries are shown without their settings.
+            rows.forEach(row -> texts.put(row, UNKNOWN));
         }
-        return Map.copyOf(known);
+        texts.putAll(known);
+        return texts;
     }
 
     private boolean isChange(HistoryRow row) {
@@ -75,9 +80,14 @@ public final class SettingChanges {
         Function<ConfigContent, Optional<Map<String, String>>> parse =
                 content -> layouts.settings(row.key(), content.text());
         if (row.operation() == HistoryRow.Operation.INSERT) {
-            // A skill from Nacos gets its state with its first change, which may make it public.
+            // The files of a new skill already name its version. Its first state matters only
+            // if that state is public, which can happen to a skill from Nacos.
             return contentOf(row)
-                    .filter(first -> layouts.makesPublic(row.key(), first.text(), Optional.empty()))
+                    .filter(
+                            first ->
+                                    !AssetName.isPart(row.key())
+                                            || layouts.makesPublic(
+                                                    row.key(), first.text(), Optional.empty()))
                     .flatMap(parse)
                     .map(first -> difference(Map.of(), first));
         }

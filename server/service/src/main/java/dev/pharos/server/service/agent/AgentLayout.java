@@ -16,7 +16,8 @@ public record AgentLayout(AgentFormat format) implements Layout {
         String text = version.content().text();
         return switch (key.group()) {
             case AgentName.INDEXES -> format.agent(text).map(agent -> cards(key, agent));
-            case AgentName.CARDS -> format.card(text).map(_ -> List.of());
+            case AgentName.CARDS ->
+                    format.card(text).filter(card -> !card.name().isBlank()).map(_ -> List.of());
             default -> Optional.of(List.of());
         };
     }

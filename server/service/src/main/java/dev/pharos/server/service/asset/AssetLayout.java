@@ -1,5 +1,7 @@
 package dev.pharos.server.service.asset;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.review.ConfigChange.Version;
 import dev.pharos.server.service.layout.AssetName;
@@ -20,6 +22,9 @@ public record AssetLayout(AssetFormat format) implements Layout {
         AssetName name = AssetName.owning(key, version.metadata()).orElse(null);
         if (name == null) {
             return Optional.of(List.of());
+        }
+        if (hasLostFrontMatter(key, version)) {
+            return Optional.empty();
         }
         return listedPaths(name, key, version.content().text())
                 .map(
@@ -46,6 +51,7 @@ public record AssetLayout(AssetFormat format) implements Layout {
         }
         if (name.kind() == AssetName.Kind.PROMPT) {
             return format.read(text, Prompt.class)
+                    .filter(prompt -> !prompt.template().isEmpty())
                     .map(
                             prompt ->
                                     key.equals(name.published())
@@ -53,8 +59,24 @@ public record AssetLayout(AssetFormat format) implements Layout {
                                             : Map.of());
         }
         return key.equals(name.published())
-                ? format.read(text, AssetStore.Index.class).map(AssetStore.Index::versions)
+                ? format.read(text, AssetStore.Index.class)
+                        .filter(_ -> text.contains("\"versions\""))
+                        .map(AssetStore.Index::versions)
                 : Optional.of(Map.of());
+    }
+
+    /**
+     * Checks only a SKILL.md that Pharos has written, because every upload needs front matter.
+     * Ignores zero bytes, so that UTF-16 works too.
+     */
+    private static boolean hasLostFrontMatter(ConfigKey key, Version version) {
+        return key.dataId().equals(SkillFiles.MAIN)
+                && AssetStore.isComplete(version.metadata())
+                && !new String(
+                                new AssetFile(SkillFiles.MAIN, version.content().text()).bytes(),
+                                UTF_8)
+                        .replace("\0", "")
+                        .contains("---");
     }
 
     private static Map<String, List<String>> paths(Asset asset) {
@@ -123,6 +145,10 @@ public record AssetLayout(AssetFormat format) implements Layout {
         Map<String, String> settings = new TreeMap<>();
         settings.put("scope", asset.details().scope().name());
         settings.put("enabled", String.valueOf(asset.details().enable()));
+        settings.put("tags", asset.details().bizTags());
+        // A description may be long or secret, so only its hash is shown.
+        settings.put(
+                "description", "#" + Integer.toHexString(asset.details().description().hashCode()));
         asset.labels().forEach((label, number) -> settings.put("label:" + label, number));
         for (Asset.Version one : asset.versions()) {
             settings.put("version:" + one.version(), one.status().name().toLowerCase(Locale.ROOT));

@@ -36,4 +36,7 @@ public interface McpFormat {
      * Returns the JSON of a version for a copy in this namespace. Any other text stays unchanged.
      */
     String movedTo(Namespace namespace, String text);
+
+    /** Returns whether a text is a JSON object, as tools and resources must be. */
+    boolean isObject(String text);
 }

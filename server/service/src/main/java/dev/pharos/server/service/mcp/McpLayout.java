@@ -21,8 +21,10 @@ public record McpLayout(McpFormat format) implements Layout {
             case McpStore.LISTS ->
                     format.server(text).map(server -> descriptions(namespace, server));
             case McpStore.DESCRIPTIONS ->
-                    format.specification(namespace, text).map(one -> parts(namespace, one));
-            default -> Optional.of(List.of());
+                    format.specification(namespace, text)
+                            .filter(one -> !one.name().isBlank())
+                            .map(one -> parts(namespace, one));
+            default -> format.isObject(text) ? Optional.of(List.of()) : Optional.empty();
         };
     }
 

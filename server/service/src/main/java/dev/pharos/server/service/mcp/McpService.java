@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The registry of MCP servers, which are stored as configurations.
@@ -206,15 +207,32 @@ public final class McpService {
     }
 
     private void removeNow(Caller caller, Reference reference, Optional<String> version) {
-        McpServer server = require(caller, reference);
         List<VersionKey> removed =
-                keys(reference, server).stream()
-                        .filter(key -> version.map(key.number()::equals).orElse(true))
-                        .toList();
+                version.isPresent()
+                        ? keys(reference, require(caller, reference)).stream()
+                                .filter(key -> key.number().equals(version.get()))
+                                .toList()
+                        : allVersions(caller, reference);
         if (removed.isEmpty()) {
-            throw missing(server, version.orElse(""));
+            throw missing(require(caller, reference), version.orElse(""));
         }
         writer.remove(caller, removed);
+    }
+
+    /** Includes unlisted versions, which an import or a damaged list of versions leaves behind. */
+    private List<VersionKey> allVersions(Caller caller, Reference reference) {
+        Namespace namespace = reference.namespace();
+        Optional<String> damaged =
+                store.damagedId(caller, namespace, reference.id().or(reference::name).orElse(""));
+        if (damaged.isPresent()) {
+            return store.storedVersions(caller, namespace, damaged.get()).toList();
+        }
+        McpServer server = require(caller, reference);
+        return Stream.concat(
+                        keys(reference, server).stream(),
+                        store.storedVersions(caller, namespace, server.id()))
+                .distinct()
+                .toList();
     }
 
     /**

@@ -28,6 +28,8 @@ record McpStore(VersionStore store, McpFormat format) {
     static final String TOOLS = "mcp-tools";
 
     static final String RESOURCES = "mcp-resources";
+    private static final String LIST_END = "-mcp-versions.json";
+    private static final String DESCRIPTION_END = "-mcp-server.json";
 
     /** Identifies one version of a server. */
     record VersionKey(Namespace namespace, String id, String number) {
@@ -36,7 +38,7 @@ record McpStore(VersionStore store, McpFormat format) {
         }
 
         ConfigKey description() {
-            return new ConfigKey(namespace, DESCRIPTIONS, id + "-" + number + "-mcp-server.json");
+            return new ConfigKey(namespace, DESCRIPTIONS, id + "-" + number + DESCRIPTION_END);
         }
 
         ConfigKey tools() {
@@ -57,7 +59,7 @@ record McpStore(VersionStore store, McpFormat format) {
     }
 
     private static ConfigKey list(Namespace namespace, String id) {
-        return new ConfigKey(namespace, LISTS, id + "-mcp-versions.json");
+        return new ConfigKey(namespace, LISTS, id + LIST_END);
     }
 
     /** Returns the servers of a namespace, in the order of their creation. */
@@ -65,6 +67,37 @@ record McpStore(VersionStore store, McpFormat format) {
         return store.readAll(caller, namespace, LISTS).stream()
                 .flatMap(list -> server(list).stream())
                 .toList();
+    }
+
+    /** Returns the id of a server whose list of versions does not parse. */
+    Optional<String> damagedId(Caller caller, Namespace namespace, String nameOrId) {
+        return store.readAll(caller, namespace, LISTS).stream()
+                .filter(list -> server(list).isEmpty())
+                .filter(
+                        list ->
+                                list.key().equals(list(namespace, nameOrId))
+                                        || list.config()
+                                                .flatMap(one -> one.metadata().app())
+                                                .equals(Optional.of(nameOrId)))
+                .flatMap(list -> between("", list, LIST_END))
+                .findFirst();
+    }
+
+    /** Returns the versions that have a description, even if the list of versions lacks them. */
+    Stream<VersionKey> storedVersions(Caller caller, Namespace namespace, String id) {
+        return store.readAll(caller, namespace, DESCRIPTIONS).stream()
+                .flatMap(one -> between(id + "-", one, DESCRIPTION_END))
+                .map(number -> new VersionKey(namespace, id, number));
+    }
+
+    private static Stream<String> between(String start, Document document, String end) {
+        return Stream.of(document.key().dataId())
+                .filter(
+                        id ->
+                                id.length() > start.length() + end.length()
+                                        && id.startsWith(start)
+                                        && id.endsWith(end))
+                .map(id -> id.substring(start.length(), id.length() - end.length()));
     }
 
     Optional<McpServer> server(Caller caller, Namespace namespace, String id) {

@@ -572,16 +572,16 @@ public enum FindingKind {
             "some skills, prompts, MCP servers or agents are damaged ({count}),"
                     + " because a configuration is missing or invalid.\nExamples: {names}",
             "roll the named configuration back in its history.\nOr delete the whole"
-                    + " object on the console's page AI registry, and publish it again"),
+                    + " object with the API at /v3/admin/ai, and publish it again"),
     AI_ENTRY_IN_CLEAR(
             WARNING,
             CLUSTER,
             "some skills, prompts, MCP servers or agents named cipher-* cannot be"
                     + " encrypted ({count}), because their configurations do not have that"
                     + " prefix.\nExamples: {names}",
-            "publish a skill or prompt under a shorter name, and delete the old skill"
-                    + " or prompt.\nMove the secrets of an MCP server or an agent into a"
-                    + " configuration named cipher-*, and rename the server or agent"),
+            "move the secrets into a configuration named cipher-*, publish the object"
+                    + " under another name, and delete the old object.\nA skill or prompt can"
+                    + " keep its secrets if its new name is shorter"),
     CIPHER_IN_CLEAR(
             WARNING,
             CLUSTER,

@@ -129,6 +129,11 @@ public final class McpDocuments implements McpFormat {
                 .orElse(text);
     }
 
+    @Override
+    public boolean isObject(String text) {
+        return Json.read(text).isPresent();
+    }
+
     /**
      * Points the services of a copied server at the namespace of the copy. Reads do this too,
      * because a copy by SQL or from a file has the text of its source.
