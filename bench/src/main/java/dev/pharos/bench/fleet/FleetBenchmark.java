@@ -4,6 +4,7 @@ import dev.pharos.bench.load.ResultPrinter;
 import dev.pharos.bench.server.PharosNodes;
 import dev.pharos.bench.server.ProcessStats;
 import dev.pharos.bench.server.ThreeMembers;
+import dev.pharos.bench.server.WorkCounts;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -146,6 +147,7 @@ public final class FleetBenchmark {
     /** Runs a phase, and prints its figures. */
     private void measure(String name, Phase phase) throws Exception {
         ResultPrinter.print("%s:", List.of(name));
+        WorkCounts workBefore = WorkCounts.of(pids);
         long beginNanos = System.nanoTime();
         double cpuBefore = ProcessStats.cpuSeconds(pids);
         phase.run();
@@ -165,6 +167,8 @@ public final class FleetBenchmark {
                             seconds,
                             100 * cpu / seconds,
                             pids.stream().mapToDouble(ProcessStats::peakMegabytes).sum()));
+            ResultPrinter.print(
+                    "  per second: %s", List.of(WorkCounts.of(pids).perSecondSince(workBefore)));
         }
         if (!delays.isEmpty()) {
             ResultPrinter.print(

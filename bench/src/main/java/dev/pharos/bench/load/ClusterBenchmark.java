@@ -7,6 +7,7 @@ import dev.pharos.bench.server.EtcdMembers;
 import dev.pharos.bench.server.PharosNodes;
 import dev.pharos.bench.server.ProcessStats;
 import dev.pharos.bench.server.ThreeMembers;
+import dev.pharos.bench.server.WorkCounts;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -76,6 +77,7 @@ public final class ClusterBenchmark {
 
     private void measureIdle(String when, int afterSeconds) throws InterruptedException {
         TimeUnit.SECONDS.sleep(afterSeconds);
+        WorkCounts workBefore = WorkCounts.of(nodes.pids());
         List<Double> before =
                 clusters.stream().map(one -> ProcessStats.cpuSeconds(one.pids())).toList();
         TimeUnit.SECONDS.sleep(IDLE_SECONDS);
@@ -93,6 +95,9 @@ public final class ClusterBenchmark {
                                     .average()
                                     .orElseThrow()));
         }
+        ResultPrinter.print(
+                "Pharos idle, per second: %s",
+                List.of(WorkCounts.of(nodes.pids()).perSecondSince(workBefore)));
     }
 
     private void measureWrites(boolean isQuick) throws Exception {

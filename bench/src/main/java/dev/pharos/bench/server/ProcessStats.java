@@ -27,15 +27,19 @@ public final class ProcessStats {
 
     /** Returns the size of all reachable objects of a JVM. */
     public static long heapBytes(long pid) throws IOException {
-        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        Process call = new ProcessBuilder(jcmd, String.valueOf(pid), "GC.class_histogram").start();
-        return new String(call.getInputStream().readAllBytes(), UTF_8)
+        return jcmd(pid, "GC.class_histogram")
                 .lines()
                 .filter(line -> line.startsWith("Total"))
                 .map(line -> line.strip().split("\\s+", -1))
                 .mapToLong(words -> Long.parseLong(words[words.length - 1]))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    static String jcmd(long pid, String command) throws IOException {
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        Process call = new ProcessBuilder(jcmd, String.valueOf(pid), command).start();
+        return new String(call.getInputStream().readAllBytes(), UTF_8);
     }
 
     public static String loadAverage() {

@@ -3,6 +3,7 @@ package dev.pharos.bench.storm;
 import dev.pharos.bench.load.ResultPrinter;
 import dev.pharos.bench.server.PharosNodes;
 import dev.pharos.bench.server.ProcessStats;
+import dev.pharos.bench.server.WorkCounts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,12 +12,18 @@ import java.util.Map;
 final class Stopwatch {
     private final PharosNodes nodes;
     private final StormConnector connector;
-    private final long beginNanos = System.nanoTime();
+    private final long beginNanos;
+    private final WorkCounts workBefore;
+    private final int connecting;
     private final long pushesBefore;
     private final Map<Long, Double> cpuBefore = new HashMap<>();
     private final long driver = ProcessHandle.current().pid();
 
-    Stopwatch(PharosNodes nodes, StormConnector connector) {
+    /** Starts to measure an event in which {@code connecting} clients open a connection. */
+    Stopwatch(PharosNodes nodes, StormConnector connector, int connecting) {
+        this.connecting = connecting;
+        this.workBefore = WorkCounts.of(nodes.pids());
+        this.beginNanos = System.nanoTime();
         this.nodes = nodes;
         this.connector = connector;
         this.pushesBefore = connector.pushes();
@@ -38,6 +45,9 @@ final class Stopwatch {
                         nodes.pids().stream().mapToDouble(this::cpuSeconds).sum(),
                         cpuSeconds(driver),
                         connector.pushes() - pushesBefore));
+        ResultPrinter.print(
+                "  per connecting client: %s",
+                List.of(WorkCounts.of(nodes.pids()).since(workBefore, connecting)));
     }
 
     /** A process that has started during the event counts with all its CPU time. */

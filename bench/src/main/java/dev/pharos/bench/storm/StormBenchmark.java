@@ -86,7 +86,7 @@ public final class StormBenchmark {
         }
         publish(0, StormClient.SHARED, "start");
 
-        Stopwatch begin = new Stopwatch(nodes, connector);
+        Stopwatch begin = new Stopwatch(nodes, connector, services * StormClient.INSTANCES);
         for (int i = 0; i < services * StormClient.INSTANCES; i++) {
             clients.add(new StormClient(connector, i, services));
             Thread.startVirtualThread(clients.getLast());
@@ -102,7 +102,7 @@ public final class StormBenchmark {
 
     private void killFollower() throws Exception {
         PharosNodes.Leader before = nodes.leader();
-        Stopwatch begin = new Stopwatch(nodes, connector);
+        Stopwatch begin = new Stopwatch(nodes, connector, clients.size() / ThreeMembers.SIZE);
         nodes.kill((before.node() + 1) % ThreeMembers.SIZE);
         measure("one follower killed", before.node(), begin);
         nodes.startAll();
@@ -111,7 +111,7 @@ public final class StormBenchmark {
     }
 
     private void killAll() throws Exception {
-        Stopwatch begin = new Stopwatch(nodes, connector);
+        Stopwatch begin = new Stopwatch(nodes, connector, clients.size());
         nodes.killAll();
         nodes.startAll();
         PharosNodes.Leader elected = nodes.leader();
@@ -122,7 +122,7 @@ public final class StormBenchmark {
     private void restart(List<NginxProxy> proxies) throws Exception {
         RemovalCounter counter = new RemovalCounter(clients.size() / StormClient.INSTANCES);
         PharosNodes.Leader before = nodes.leader();
-        Stopwatch begin = new Stopwatch(nodes, connector);
+        Stopwatch begin = new Stopwatch(nodes, connector, clients.size());
         proxies.forEach(NginxProxy::kill);
         TimeUnit.SECONDS.sleep(1);
         proxies.forEach(NginxProxy::restart);
