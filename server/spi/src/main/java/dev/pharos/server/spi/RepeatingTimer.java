@@ -20,8 +20,7 @@ public final class RepeatingTimer implements AutoCloseable {
      * Starts a timer that skips a run if {@code isDue} returns false. A skipped run does not wake
      * the executor. On an idle node, that wake-up costs more than most tasks.
      *
-     * @param isDue runs on the thread of all timers, so it must not block. It never runs at the
-     *     same time as the task.
+     * @param isDue never runs at the same time as the task.
      */
     public void start(
             NodeRuntime runtime,
@@ -65,25 +64,19 @@ public final class RepeatingTimer implements AutoCloseable {
             BooleanSupplier isDue,
             Runnable task) {
         void await() {
-            runtime.afterAbout(interval, Runnable::run, this::runIfDue);
+            runtime.afterAbout(interval, runtime.tasks(), this::runIfDue);
         }
 
         private void runIfDue() {
             if (timer.closed) {
                 return;
             }
-            try {
-                if (isDue.getAsBoolean()) {
-                    executor.execute(this::run);
-                } else {
-                    await();
-                }
-            } catch (RuntimeException defect) {
-                // The timer thread would drop the exception, and this timer would stop unnoticed.
-                executor.execute(
-                        () -> {
-                            throw defect;
-                        });
+            if (!isDue.getAsBoolean()) {
+                await();
+            } else if (executor.equals(runtime.tasks())) {
+                run();
+            } else {
+                executor.execute(this::run);
             }
         }
 

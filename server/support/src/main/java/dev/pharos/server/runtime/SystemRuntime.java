@@ -27,7 +27,10 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     private static final Duration DELAY_MAX = Duration.ofDays(36_500);
 
-    private static final long GRID_NANOS = 250_000_000;
+    private static final long GRID_NANOS = AwakeClock.TICK.toNanos();
+
+    /** A slow periodic task delays the other periodic tasks by at most this time. */
+    private static final long OVERDUE_NANOS = 20_000_000;
 
     /**
      * The JVM's scheduler gets one carrier thread for each core, plus this many. A virtual thread
@@ -42,12 +45,13 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
             Executors.newThreadPerTaskExecutor(
                     Thread.ofVirtual().name("pharos-task-", 0).factory());
     private final AwakeClock awake = new AwakeClock(System::nanoTime);
+    private final PeriodicTasks periodic = new PeriodicTasks();
     private final Executor tasks = this::startTask;
     private final List<Loop> loops = new CopyOnWriteArrayList<>();
 
     /**
-     * Creates a runtime, and starts its timer thread. Each other thread starts when it gets its
-     * first task.
+     * Creates a runtime, and starts its two timer threads. Each other thread starts when it gets
+     * its first task.
      *
      * @param broken the callback for a failure. It runs on the failed thread, and gets the loop's
      *     name (or {@code tasks}) and the exception.
@@ -62,20 +66,19 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
         var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
         int carriers = Runtime.getRuntime().availableProcessors() + SPARE_CARRIERS;
         scheduler.setParallelism(Math.max(carriers, scheduler.getParallelism()));
+        periodic.start();
         tick();
     }
 
     /**
-     * Advances the clock of {@link #awakeNanos}. Ticks are aligned with the periodic tasks, so that
-     * they cause no extra wake-ups.
+     * Advances the clock of {@link #awakeNanos}, and starts the periodic tasks that wait behind a
+     * slow task.
      */
     private void tick() {
         awake.tick();
-        long interval = AwakeClock.TICK.toNanos();
-        after(
-                Duration.ofNanos(interval - Math.floorMod(nanos(), interval)),
-                Runnable::run,
-                this::tick);
+        periodic.startOverdue(tasks);
+        long delay = GRID_NANOS - Math.floorMod(nanos() - OVERDUE_NANOS, GRID_NANOS);
+        after(Duration.ofNanos(delay), Runnable::run, this::tick);
     }
 
     @Override
@@ -135,23 +138,22 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     }
 
     /**
-     * Rounds the time to a quarter of a second. On an idle node, waking a thread costs more than
-     * most tasks.
+     * Rounds the time to a quarter of a second. A delay such as 370 ms is not changed, because each
+     * repetition would be rounded down again.
      */
     @Override
     public void afterAbout(Duration delay, Executor executor, Runnable task) {
-        after(Duration.ofNanos(rounded(nanos(), nanos(delay))), executor, task);
+        if (delay.isZero() || nanos(delay) % GRID_NANOS != 0) {
+            after(delay, executor, task);
+            return;
+        }
+        Runnable start = executor.equals(tasks) ? task : () -> executor.execute(task);
+        periodic.add(rounded(nanos() + nanos(delay)), () -> runTask(start));
     }
 
-    /**
-     * Returns the nearest delay that ends at a multiple of {@link #GRID_NANOS}. A delay such as 370
-     * ms is not changed, because each repetition would be rounded down again.
-     */
-    static long rounded(long nowNanos, long delayNanos) {
-        long longest = delayNanos + GRID_NANOS / 2;
-        return delayNanos == 0 || delayNanos % GRID_NANOS != 0
-                ? delayNanos
-                : longest - Math.floorMod(nowNanos + longest, GRID_NANOS);
+    /** Returns the nearest multiple of {@link #GRID_NANOS}. */
+    static long rounded(long nanos) {
+        return Math.floorDiv(nanos + GRID_NANOS / 2, GRID_NANOS) * GRID_NANOS;
     }
 
     /**
@@ -171,6 +173,7 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
         timers.shutdownNow();
         loops.forEach(Loop::close);
         virtualThreads.shutdownNow();
+        periodic.close();
     }
 
     /**

@@ -176,10 +176,20 @@ final class SystemRuntimeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 250, 247", "130, 250, 370", "-10, 1000, 1010", "3, 249, 249", "3, 370, 370"})
-    void roundsLongDelaysToAQuarterOfASecond(
-            long nowMillis, long delayMillis, long expectedMillis) {
-        assertThat(SystemRuntime.rounded(nowMillis * 1_000_000, delayMillis * 1_000_000))
-                .isEqualTo(expectedMillis * 1_000_000);
+    @CsvSource({"253, 250", "380, 500", "-10, 0", "-130, -250"})
+    void roundsTimesToAQuarterOfASecond(long millis, long expectedMillis) {
+        assertThat(SystemRuntime.rounded(millis * 1_000_000)).isEqualTo(expectedMillis * 1_000_000);
+    }
+
+    @Test
+    void blockedPeriodicTasksDoNotStopOtherPeriodicTasks() {
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        AtomicInteger runs = new AtomicInteger();
+        runtime.every(AwakeClock.TICK, runtime.tasks(), released::join);
+        runtime.every(AwakeClock.TICK, runtime.tasks(), released::join);
+        runtime.every(AwakeClock.TICK, runtime.tasks(), runs::incrementAndGet);
+
+        await().until(runs::get, seen -> seen >= 3);
+        released.complete(null);
     }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class BusyTime {
     /** A pause that is shorter than this interval can go unnoticed. */
-    private static final long TICK_NANOS = Duration.ofMillis(200).toNanos();
+    private static final long TICK_NANOS = Duration.ofMillis(250).toNanos();
 
     /** Allows a busy node to read as little as 1 MB per second. */
     private static final long BYTE_NANOS = 1_000;
@@ -49,11 +49,19 @@ final class BusyTime {
         dueNanos += lateNanos;
     }
 
-    /** All connections tick at the same moments, so that an idle event loop wakes up less often. */
     private void schedule() {
-        long now = nanos();
-        dueNanos = now - Math.floorMod(now, TICK_NANOS) + TICK_NANOS;
-        var _ = channel.eventLoop().schedule(this::tick, dueNanos - now, TimeUnit.NANOSECONDS);
+        dueNanos = atNextMultiple(channel, TICK_NANOS, this::tick);
+    }
+
+    /**
+     * Schedules a task for the next multiple of an interval, and returns that time. So all timers
+     * of all connections share their wake-ups.
+     */
+    static long atNextMultiple(Channel channel, long intervalNanos, Runnable task) {
+        long now = channel.eventLoop().ticker().nanoTime();
+        long delay = intervalNanos - Math.floorMod(now, intervalNanos);
+        var _ = channel.eventLoop().schedule(task, delay, TimeUnit.NANOSECONDS);
+        return now + delay;
     }
 
     private void tick() {

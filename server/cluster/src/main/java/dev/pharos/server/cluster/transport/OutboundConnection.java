@@ -27,7 +27,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private final Channel channel;
     private final PendingCalls pending;
     private final String nonce;
-    private final long checkMillis;
+    private final long checkNanos;
     private @Nullable Handshake other;
     private long heardNanos;
     private long pingedNanos;
@@ -41,7 +41,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         this.channel = channel;
         this.pending = new PendingCalls(peerContext.runtime());
         this.nonce = peerContext.secret().nonce();
-        this.checkMillis = peerContext.settings().pingInterval().toMillis() / 2;
+        this.checkNanos = peerContext.settings().pingInterval().toNanos() / 2;
     }
 
     void send(PeerNetwork.Topic topic, byte[] message) {
@@ -190,9 +190,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             var _ = takeBusyNanos(); // the time before the ping does not delay it
             send(PeerFrame.of(PeerFrame.Kind.PING));
         }
-        peerContext
-                .runtime()
-                .afterAbout(Duration.ofMillis(checkMillis), channel.eventLoop(), this::check);
+        var _ = BusyTime.atNextMultiple(channel, checkNanos, this::check);
     }
 
     /**

@@ -37,7 +37,9 @@ import java.util.stream.Stream;
  * same connection. So requests travel in only one direction on each connection, and stay in order.
  */
 public final class PeerConnections implements PeerNetwork, AutoCloseable {
-    private static final int THREADS = 2;
+    /** A second thread makes writes no faster, and doubles the wake-ups for the timers. */
+    private static final int THREADS = 1;
+
     private static final int CONNECT_MILLIS = 1_000;
     private static final int UNSENT_LOW_BYTES = 4 << 20;
     private static final int UNSENT_HIGH_BYTES = 2 * MESSAGE_MAX;

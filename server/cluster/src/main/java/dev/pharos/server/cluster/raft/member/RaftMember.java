@@ -52,6 +52,12 @@ public final class RaftMember implements AutoCloseable {
      */
     private static final String OLD_MESSAGES = "com.google.protobuf.use_unsafe_pre22_gencode";
 
+    /**
+     * The system property for the threads of the election timer. A process has one member, and a
+     * second thread would wake up at each check.
+     */
+    private static final String ELECTION_THREADS = "jraft.timer.global_election_timer_workers";
+
     private static final int PROPOSALS_MAX = 1 << 10;
     private static final int SENDERS = 2;
 
@@ -339,9 +345,10 @@ public final class RaftMember implements AutoCloseable {
         NodeManager.getInstance().removeAddress(node.getNodeId().getPeerId().getEndpoint());
     }
 
-    /** Sets the system property that JRaft needs. Call this before JRaft is first used. */
+    /** Sets the system properties that JRaft needs. Call this before JRaft is first used. */
     public static void prepareLibrary() {
         System.setProperty(OLD_MESSAGES, "true");
+        System.getProperties().putIfAbsent(ELECTION_THREADS, "1");
     }
 
     /**
