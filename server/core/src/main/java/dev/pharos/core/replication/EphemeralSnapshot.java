@@ -24,8 +24,8 @@ public record EphemeralSnapshot(ReplicaState state, long refMillis) {
     /**
      * Returns a copy of the snapshot with later writes applied.
      *
-     * @param writes this node's most recent writes, oldest first and without gaps. The snapshot may
-     *     already include the first few of them.
+     * @param writes the most recent writes, oldest first. The snapshot may already include the
+     *     first few of them.
      */
     public EphemeralSnapshot withWrites(List<Delta> writes) {
         ObservedRemoveMap tagged = new ObservedRemoveMap();

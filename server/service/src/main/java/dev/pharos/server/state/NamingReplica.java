@@ -21,6 +21,7 @@ import dev.pharos.core.replication.WriteId;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.naming.EphemeralReplica;
 import dev.pharos.server.spi.naming.EphemeralState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +64,15 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
 
     private final ReplicatedNamingState replicated;
 
+    /** The writes of other nodes that the current batch has applied. */
+    private final List<Delta> received = new ArrayList<>();
+
+    /**
+     * Whether the current batch has merged a state or a new set of live nodes. No write describes
+     * such a change.
+     */
+    private boolean hasMerged;
+
     NamingReplica(
             NodeRuntime runtime,
             StateSettings settings,
@@ -96,14 +106,28 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
         lastReturnMillis = state.ephemeral().lastReturnMillis();
         boolean hasChanges = publisher.endBatch();
         List<Delta> written = replicated.drain();
-        if (hasChanges) {
-            // Call this listener first. It saves the writes, which is the slowest step.
-            changeListener.accept(written);
-        }
+        // Saving comes first, because it is the slowest step.
+        reportChanges(written, hasChanges);
         publisher.publish();
         if (!written.isEmpty()) {
             writeListener.accept(written);
         }
+    }
+
+    private void reportChanges(List<Delta> written, boolean hasChanges) {
+        List<Delta> all = written;
+        if (!received.isEmpty()) {
+            received.addAll(written);
+            all = List.copyOf(received);
+            received.clear();
+        }
+        if (!all.isEmpty()) {
+            changeListener.accept(all);
+        }
+        if (hasChanges && (all.isEmpty() || hasMerged)) {
+            changeListener.accept(List.of());
+        }
+        hasMerged = false;
     }
 
     /**
@@ -180,7 +204,15 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
                 writer(others)
                         .<ChangeSource>map(node -> new ChangeSource.Replicated(node, false))
                         .orElse(ServicePublisher.PAST);
-        return post(source, () -> replicated.applyInOrder(others, runtime.steadyMillis()));
+        return post(
+                source,
+                () -> {
+                    boolean isComplete = replicated.applyInOrder(others, runtime.steadyMillis());
+                    if (isComplete) {
+                        received.addAll(others);
+                    }
+                    return isComplete;
+                });
     }
 
     @Override
@@ -189,12 +221,13 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
                 writer(others)
                         .<ChangeSource>map(ChangeSource.Answered::new)
                         .orElse(ServicePublisher.PAST);
-        return inParts(
-                source,
-                () -> {
-                    replicated.applyOutOfOrder(others, runtime.steadyMillis());
-                    return true;
-                });
+        return post(
+                        source,
+                        () -> {
+                            replicated.applyOutOfOrder(others, runtime.steadyMillis());
+                            return received.addAll(others);
+                        })
+                .thenAccept(_ -> {});
     }
 
     private static Optional<NodeId> writer(List<Delta> writes) {
@@ -214,7 +247,13 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
      * parts.
      */
     private CompletionStage<Void> inParts(ChangeSource source, Supplier<Boolean> part) {
-        CompletionStage<Boolean> first = post(source, part);
+        CompletionStage<Boolean> first =
+                post(
+                        source,
+                        () -> {
+                            hasMerged = true;
+                            return part.get();
+                        });
         return first.thenCompose(
                 isDone ->
                         isDone

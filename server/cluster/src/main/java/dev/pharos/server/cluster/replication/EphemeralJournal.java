@@ -99,7 +99,7 @@ final class EphemeralJournal implements AutoCloseable {
     synchronized void append(List<Delta> writes) throws IOException {
         byte[] batch = ReplicationFields.WRITES.encode(writes);
         if (bytes + batch.length > BYTES_MAX) {
-            return;
+            throw new IOException("the journal is full");
         }
         FileChannel file = open();
         ByteBuffer framed = ByteBuffer.allocate(FRAME_BYTES + batch.length);

@@ -22,9 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Saves snapshots of the ephemeral instances to a file, with at least {@link #PAUSE} between two
- * snapshots. Between snapshots, this node's own writes are appended to a journal. Nothing is synced
- * to disk. A restart can lose the latest writes of other nodes, but this node gets them again from
- * those nodes.
+ * snapshots. Between snapshots, the writes of all nodes are appended to a journal. Nothing is
+ * synced to disk.
  *
  * <p>The thread that makes a change only queues it, and other threads write the files. If more than
  * {@value #WAITING_MAX} writes are queued, the extra writes skip the journal and are saved with the
@@ -40,6 +39,13 @@ public final class EphemeralSnapshots implements AutoCloseable {
      */
     private static final int PAUSE_FACTOR = 20;
 
+    /**
+     * A write causes a snapshot only if the journal is this old, or has {@link #JOURNAL_WRITES_MAX}
+     * writes.
+     */
+    private static final Duration JOURNAL_AGE_MAX = Duration.ofMinutes(1);
+
+    private static final int JOURNAL_WRITES_MAX = 10_000;
     private static final int WAITING_MAX = 1 << 16;
 
     private final NodeRuntime runtime;
@@ -61,6 +67,9 @@ public final class EphemeralSnapshots implements AutoCloseable {
     /** Whether a snapshot is scheduled or being written. */
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
+    private final AtomicInteger journalWrites = new AtomicInteger();
+    private volatile long journalEndMillis = Long.MIN_VALUE;
+    private volatile boolean isSnapshotDue;
     private volatile boolean closed;
     private boolean failing;
 
@@ -150,14 +159,20 @@ public final class EphemeralSnapshots implements AutoCloseable {
         if (closed) {
             return;
         }
-        if (!writes.isEmpty() && waitingWrites.get() < WAITING_MAX) {
+        boolean isJournalBehind = waitingWrites.get() >= WAITING_MAX;
+        if (!writes.isEmpty() && !isJournalBehind) {
             waitingWrites.addAndGet(writes.size());
             waiting.add(writes);
         }
         if (!waiting.isEmpty() && appending.compareAndSet(false, true)) {
             appender.execute(this::append);
         }
-        schedule();
+        if (writes.isEmpty()
+                || isJournalBehind
+                || journalWrites.addAndGet(writes.size()) >= JOURNAL_WRITES_MAX
+                || runtime.steadyMillis() >= journalEndMillis) {
+            schedule();
+        }
     }
 
     /**
@@ -182,6 +197,7 @@ public final class EphemeralSnapshots implements AutoCloseable {
         try {
             journal.append(batch);
         } catch (IOException e) {
+            schedule();
             // Debug level is enough. If the next snapshot fails too, it logs a warning.
             LOG.debug(
                     "could not append changes of ephemeral instances to the journal file; the next"
@@ -191,6 +207,7 @@ public final class EphemeralSnapshots implements AutoCloseable {
     }
 
     private void schedule() {
+        isSnapshotDue = true;
         if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
             runtime.tasks().execute(this::write);
         }
@@ -203,14 +220,12 @@ public final class EphemeralSnapshots implements AutoCloseable {
         }
         Duration pause = Duration.ofNanos(runtime.nanos() - begun).multipliedBy(PAUSE_FACTOR);
         runtime.after(
-                pause.compareTo(PAUSE) > 0 ? pause : PAUSE,
-                runtime.tasks(),
-                this::scheduleIfChanged);
+                pause.compareTo(PAUSE) > 0 ? pause : PAUSE, runtime.tasks(), this::scheduleIfDue);
     }
 
-    private void scheduleIfChanged() {
+    private void scheduleIfDue() {
         scheduled.set(false);
-        if (changed.get() && !closed) {
+        if (isSnapshotDue && !closed) {
             schedule();
         }
     }
@@ -220,9 +235,12 @@ public final class EphemeralSnapshots implements AutoCloseable {
      * may call it while a scheduled snapshot is running.
      */
     private synchronized void save() {
+        isSnapshotDue = false;
         if (!changed.getAndSet(false)) {
             return;
         }
+        journalWrites.set(0);
+        journalEndMillis = runtime.steadyMillis() + JOURNAL_AGE_MAX.toMillis();
         try {
             // Do not start a new journal file if the last snapshot has failed. Only a successful
             // snapshot deletes journal files, so they would pile up.
@@ -235,6 +253,7 @@ public final class EphemeralSnapshots implements AutoCloseable {
             failing = false;
         } catch (IOException | CompletionException e) {
             changed.set(true);
+            isSnapshotDue = true;
             if (!failing) {
                 LOG.warn(
                         "cannot write the snapshot of instances, so instances may be missing after"

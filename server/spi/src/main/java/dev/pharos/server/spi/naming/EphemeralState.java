@@ -26,8 +26,8 @@ public interface EphemeralState {
 
     /**
      * Calls {@code listener} after every change from now on, before the request that caused the
-     * change is answered. The listener gets this node's own writes in order, or an empty list if
-     * another node made the change. It must not block.
+     * change is answered. The listener gets the applied writes of all nodes, or an empty list for a
+     * change that no write describes. It must not block.
      */
     void onChange(Consumer<List<Delta>> listener);
 }
