@@ -39,6 +39,12 @@ public final class GrpcConnection implements ClientConnection {
     /** The memory that an idle connection with its push stream takes, without its labels. */
     static final int BYTES = 8 << 10;
 
+    /**
+     * A longer timer ends at the next multiple of this time, so that the timers of all connections
+     * share their wake-ups.
+     */
+    private static final long TIMER_GRID_NANOS = Duration.ofMillis(250).toNanos();
+
     private enum Phase {
         OPENED,
         SET_UP,
@@ -123,7 +129,7 @@ public final class GrpcConnection implements ClientConnection {
      * key. Call this before answering a request for the affected configurations, so that the client
      * processes the response before the push.
      */
-    public void pause(Collection<String> keys, Duration pause) {
+    public void pause(Collection<?> keys, Duration pause) {
         outbound.pause(List.copyOf(keys), pause);
     }
 
@@ -352,7 +358,12 @@ public final class GrpcConnection implements ClientConnection {
 
     /** Starts a timer that ends with the connection. Call this on the event loop. */
     Future<?> timer(Duration delay, Runnable task) {
-        var timer = loop().schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+        long nanos = delay.toNanos();
+        long extra =
+                nanos > TIMER_GRID_NANOS
+                        ? Math.floorMod(-(nanoTime() + nanos), TIMER_GRID_NANOS)
+                        : 0;
+        var timer = loop().schedule(task, nanos + extra, TimeUnit.NANOSECONDS);
         timers.put(timer, true);
         var _ = timer.addListener(_ -> timers.remove(timer));
         if (phase == Phase.GONE) {

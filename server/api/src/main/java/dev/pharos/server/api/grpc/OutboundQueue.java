@@ -35,7 +35,7 @@ final class OutboundQueue {
 
     private record Answered(UnaryCall call, Payload answer) implements Item {}
 
-    private record Paused(List<String> keys, Duration pause) implements Item {}
+    private record Paused(List<?> keys, Duration pause) implements Item {}
 
     private record Unacked(PushRequest push, long dueAtNanos) {}
 
@@ -46,10 +46,10 @@ final class OutboundQueue {
     private final AtomicInteger arrivals = new AtomicInteger();
 
     // Only the event loop uses the fields below.
-    private final SequencedMap<String, PushRequest> waiting = new LinkedHashMap<>();
+    private final SequencedMap<Object, PushRequest> waiting = new LinkedHashMap<>();
 
     /** The large pushes that are held back until there is enough memory to write them. */
-    private final SequencedMap<String, PushRequest> stalled = new LinkedHashMap<>();
+    private final SequencedMap<Object, PushRequest> stalled = new LinkedHashMap<>();
 
     private final SequencedMap<String, Unacked> unacked = new LinkedHashMap<>();
     private final PushPauses pauses = new PushPauses();
@@ -107,7 +107,7 @@ final class OutboundQueue {
         }
     }
 
-    void pause(List<String> keys, Duration pause) {
+    void pause(List<?> keys, Duration pause) {
         enqueue(new Paused(keys, pause));
     }
 
@@ -142,7 +142,7 @@ final class OutboundQueue {
         }
         switch (item) {
             case Answered(UnaryCall call, Payload answer) -> call.write(answer);
-            case Paused(List<String> keys, Duration pause) -> {
+            case Paused(List<?> keys, Duration pause) -> {
                 keys.forEach(pauses::begin);
                 connection.after(pause, () -> endPauses(keys));
             }
@@ -234,7 +234,7 @@ final class OutboundQueue {
      */
     private @Nullable PushRequest next() {
         if (isTurn && !stalled.isEmpty()) {
-            Map.Entry<String, PushRequest> first = stalled.pollFirstEntry();
+            Map.Entry<Object, PushRequest> first = stalled.pollFirstEntry();
             waiting.putFirst(first.getKey(), first.getValue());
         }
         while (!waiting.isEmpty()) {
@@ -482,8 +482,8 @@ final class OutboundQueue {
         reportOutcome(push, positive);
     }
 
-    private void endPauses(List<String> keys) {
-        for (String key : keys) {
+    private void endPauses(List<?> keys) {
+        for (Object key : keys) {
             pauses.end(key).ifPresent(held -> waiting.putIfAbsent(key, held));
         }
         push();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * fetching the previous change. Use an instance only on the event loop of its connection.
  */
 final class PushPauses {
-    private final Map<String, Pause> pauses = new HashMap<>();
+    private final Map<Object, Pause> pauses = new HashMap<>();
 
     private static final class Pause {
         /**
@@ -24,7 +24,7 @@ final class PushPauses {
         private @Nullable PushRequest held;
     }
 
-    void begin(String key) {
+    void begin(Object key) {
         pauses.computeIfAbsent(key, _ -> new Pause()).begun++;
     }
 
@@ -32,7 +32,7 @@ final class PushPauses {
      * Ends one pause for a key. If no other pause for the key is still running, returns the push
      * that was delayed.
      */
-    Optional<PushRequest> end(String key) {
+    Optional<PushRequest> end(Object key) {
         Pause pause = pauses.get(key);
         if (pause == null || --pause.begun > 0) {
             return Optional.empty();

@@ -14,10 +14,10 @@ import java.time.Duration;
  */
 public interface PushRequest {
     /**
-     * Returns a key that identifies what the push is about. A later push with the same key replaces
+     * Returns a key that identifies what the push is about. A later push with an equal key replaces
      * a waiting push.
      */
-    String key();
+    Object key();
 
     /**
      * Returns the approximate length of the message in bytes. It may return 0 for a small message.

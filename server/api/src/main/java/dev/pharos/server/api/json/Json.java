@@ -192,10 +192,13 @@ public final class Json {
     }
 
     private JsonObject members() throws IOException {
-        Map<String, @Nullable Object> members = new LinkedHashMap<>();
+        Map<String, @Nullable Object> members = new FewMembers();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String name = requireCharacters(parser.currentName());
             parser.nextToken();
+            if (members.size() == FewMembers.SIZE_MAX && members instanceof FewMembers) {
+                members = new LinkedHashMap<>(members);
+            }
             members.put(name, value());
         }
         return new JsonObject(members);

@@ -59,7 +59,7 @@ public final class JsonObject {
     }
 
     public String text(String name, String fallback) {
-        return text(name).orElse(fallback);
+        return members.get(name) instanceof String text ? text : text(name).orElse(fallback);
     }
 
     public int integer(String name, int fallback) {
@@ -106,6 +106,9 @@ public final class JsonObject {
     }
 
     public boolean flag(String name, boolean fallback) {
+        if (members.get(name) instanceof Boolean flag) {
+            return flag;
+        }
         Optional<String> text = text(name).filter(value -> !value.isBlank());
         if (text.isEmpty()) {
             return fallback;

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonWriter {
     private static final JsonFactory FACTORY = new JsonFactory();
-    private static final int SIZE_FIRST = 512;
 
     private final JsonGenerator json;
 
@@ -76,18 +75,31 @@ public final class JsonWriter {
     }
 
     private static byte[] write(int aboutBytes, Consumer<JsonWriter> content) {
-        ByteArrayOutputStream bytes =
-                new ByteArrayOutputStream(aboutBytes + aboutBytes / 8 + SIZE_FIRST);
+        var bytes = new Output(aboutBytes + aboutBytes / 8);
         try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
             content.accept(new JsonWriter(json));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
-        return bytes.toByteArray();
+        return bytes.bytes();
     }
 
     private interface Step {
         void run() throws IOException;
+    }
+
+    /**
+     * Avoids a copy if the buffer is exactly full. That is the case for a short document, which the
+     * generator writes in one piece.
+     */
+    private static final class Output extends ByteArrayOutputStream {
+        Output(int size) {
+            super(size);
+        }
+
+        byte[] bytes() {
+            return count == buf.length ? buf : toByteArray();
+        }
     }
 
     private JsonWriter then(Step step) {

@@ -87,7 +87,12 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private volatile boolean hasInstances;
     private volatile boolean isUsed;
 
-    private record Subscribed(ServiceName service, String clusters) {}
+    private record Subscribed(ServiceName service, String clusters) {
+        @Override
+        public String toString() {
+            return service + " " + clusters;
+        }
+    }
 
     ConnectedClient(
             GrpcConnection connection, RpcDispatcher.Services services, ListEncoder encoder) {
@@ -211,9 +216,9 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      */
     void delayAnnounced(List<ListenedConfig> changed) {
         if (!changed.isEmpty()) {
-            List<String> subjects = changed.stream().map(each -> subject(each.key())).toList();
-            changed.forEach(each -> announced.add(each.key()));
-            connection.pause(subjects, CONFIG_PAUSE);
+            List<ConfigKey> keys = changed.stream().map(ListenedConfig::key).toList();
+            announced.addAll(keys);
+            connection.pause(keys, CONFIG_PAUSE);
         }
     }
 
@@ -226,7 +231,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      */
     void delayFetched(ConfigKey key) {
         if (announced.remove(key)) {
-            connection.pause(List.of(subject(key)), CONFIG_PAUSE);
+            connection.pause(List.of(key), CONFIG_PAUSE);
         }
     }
 
@@ -240,10 +245,6 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
                 key,
                 (_, known) ->
                         new ListenedConfig(known.dataId(), known.group(), known.tenant(), md5));
-    }
-
-    private static String subject(ConfigKey key) {
-        return "config " + key;
     }
 
     boolean isClosed() {
@@ -353,6 +354,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private final class ServicePush implements PushRequest {
         private final ChangeEvent.ServiceChanged changed;
         private final @Nullable ServiceList encoded;
+        private final Subscribed subscription;
         private long sentNanos;
 
         /**
@@ -363,11 +365,12 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         ServicePush(ChangeEvent.ServiceChanged changed, @Nullable ServiceList encoded) {
             this.changed = changed;
             this.encoded = encoded;
+            this.subscription = new Subscribed(changed.view().value().name(), changed.clusters());
         }
 
         @Override
-        public String key() {
-            return changed.view().value().name() + " " + changed.clusters();
+        public Object key() {
+            return subscription;
         }
 
         @Override
@@ -427,8 +430,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private record ConfigPush(ChangeEvent.ConfigChanged changed, ListenedConfig listening)
             implements PushRequest {
         @Override
-        public String key() {
-            return subject(changed.key());
+        public Object key() {
+            return changed.key();
         }
 
         @Override

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -70,6 +71,13 @@ final class RequestRetries {
             Payload request,
             JsonObject json,
             CompletionStage<Payload> response) {
+        // Nearly all requests succeed at once, and have no earlier attempt to end.
+        CompletableFuture<Payload> known = response.toCompletableFuture();
+        if (newest.isEmpty()
+                && known.state() == Future.State.SUCCESS
+                && known.resultNow().errorCode() == 0) {
+            return;
+        }
         Optional<Subject> subject = subject(from, request, json);
         if (subject.isPresent()) {
             Attempt attempt = new Attempt(subject.get(), request);

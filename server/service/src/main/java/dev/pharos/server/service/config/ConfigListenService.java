@@ -54,6 +54,9 @@ public record ConfigListenService(
      * the caller may read none of them.
      */
     private List<ListenedConfig> readable(Caller caller, List<ListenedConfig> requested) {
+        if (log.access().isUnrestricted(caller)) {
+            return requested;
+        }
         List<ListenedConfig> readable =
                 requested.stream().filter(one -> isReadable(caller, one.key())).toList();
         if (readable.isEmpty() && !requested.isEmpty()) {
@@ -83,12 +86,12 @@ public record ConfigListenService(
      * forever.
      */
     private boolean differs(ListenedConfig held, ConfigReader reader) {
-        return stateMachine
-                .view(held.key())
-                .flatMap(view -> view.select(reader))
-                .map(ConfigView.SelectedVersion::content)
-                .map(content -> content.isReadable() && !content.md5().equals(held.md5()))
-                .orElseGet(() -> !held.md5().equals(ConfigContent.NO_MD5));
+        ConfigView view = stateMachine.view(held.key()).orElse(null);
+        ConfigView.SelectedVersion selected =
+                view == null ? null : view.select(reader).orElse(null);
+        return selected == null
+                ? !held.md5().equals(ConfigContent.NO_MD5)
+                : selected.content().isReadable() && !selected.content().md5().equals(held.md5());
     }
 
     /**
@@ -145,6 +148,7 @@ public record ConfigListenService(
     }
 
     private boolean isReadable(Caller caller, ConfigKey key) {
-        return log.access().check(caller, Action.READ, Resource.of(key));
+        return log.access().isUnrestricted(caller)
+                || log.access().check(caller, Action.READ, Resource.of(key));
     }
 }
