@@ -8,6 +8,7 @@ import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.core.naming.PersistentCommand.MarkHealth;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
@@ -156,7 +157,13 @@ public final class HealthCheckScheduler implements LastChecks {
 
     /** Starts the checks. The settings are read again every second. */
     public void start(Supplier<HealthCheckState.Settings> plans) {
-        runtime.every(TICK, loop, () -> tick(plans));
+        new RepeatingTimer()
+                .start(
+                        runtime,
+                        TICK,
+                        loop,
+                        () -> leads.getAsBoolean() || !progresses.isEmpty(),
+                        () -> tick(plans));
     }
 
     @Override

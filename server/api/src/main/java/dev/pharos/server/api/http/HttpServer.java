@@ -8,6 +8,7 @@ import dev.pharos.server.api.net.TcpListener;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.tls.TlsPort;
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -42,7 +42,7 @@ public final class HttpServer implements AutoCloseable {
             Executors.newThreadPerTaskExecutor(
                     Thread.ofVirtual().name("pharos-http-", 0).factory());
     private volatile @Nullable TcpListener listener;
-    private volatile @Nullable Future<?> clock;
+    private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
 
     /**
      * Creates a server that does not listen yet.
@@ -80,8 +80,7 @@ public final class HttpServer implements AutoCloseable {
             throws IOException {
         TcpListener bound = TcpListener.bind(loops, address, key, channel -> accept(channel, tls));
         listener = bound;
-        long look = checkMillis();
-        clock = loops.group().scheduleAtFixedRate(this::expireOverdue, look, look, MILLISECONDS);
+
         return bound.port();
     }
 
@@ -119,10 +118,7 @@ public final class HttpServer implements AutoCloseable {
         awaitClosed(timeout);
         parts.connections().forEach(HttpConnection::close);
         awaitClosed(Duration.ofSeconds(1));
-        Future<?> ticking = clock;
-        if (ticking != null) {
-            ticking.cancel(false);
-        }
+
         threads.shutdownNow();
     }
 
@@ -162,7 +158,18 @@ public final class HttpServer implements AutoCloseable {
         return List.of(memory.requests(), memory.responses(), memory.shared().budget());
     }
 
-    private void expireOverdue() {
+    /** Schedules the next check of the timeouts. A port without connections needs no checks. */
+    private void scheduleCheck(EventLoop loop) {
+        if (isCheckScheduled.compareAndSet(false, true)) {
+            var _ = loop.schedule(() -> expireOverdue(loop), checkMillis(), MILLISECONDS);
+        }
+    }
+
+    private void expireOverdue(EventLoop loop) {
+        isCheckScheduled.set(false);
+        if (!parts.connections().isEmpty()) {
+            scheduleCheck(loop);
+        }
         long now = loops.group().ticker().nanoTime();
         for (HttpConnection connection : parts.connections()) {
             if (connection.isOverdue(now)) {
@@ -194,5 +201,6 @@ public final class HttpServer implements AutoCloseable {
             tls.get().accept(channel);
         }
         HttpConnection.open(parts, channel);
+        scheduleCheck(channel.eventLoop());
     }
 }

@@ -287,6 +287,9 @@ public final class Redirects implements AutoCloseable {
     }
 
     private void forgetDepartures() {
+        if (remembered == 0) {
+            return;
+        }
         departures.values().forEach(all -> all.removeIf(one -> !isWithin(one.atNanos(), RETURN)));
         departures.values().removeIf(Deque::isEmpty);
         remembered = departures.values().stream().mapToInt(Deque::size).sum();

@@ -290,6 +290,9 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
      * Closes the connection if the node has no memory for the frame.
      */
     private void send(PeerFrame frame) {
+        if (!channel.isActive()) {
+            return;
+        }
         if (frame.body().length <= SMALL_BYTES && channel.isWritable()) {
             var _ = channel.writeAndFlush(frame, channel.voidPromise());
             return;
@@ -297,7 +300,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         BufferBudget.Holding unsent = caller.sibling();
         if (unsent.resize(FRAME_BYTES + frame.body().length)) {
             channel.writeAndFlush(frame).addListener(_ -> unsent.close());
-        } else if (channel.isActive()) {
+        } else {
             LOG.warn(
                     "closed the connection from {}: {}",
                     channel.remoteAddress(),

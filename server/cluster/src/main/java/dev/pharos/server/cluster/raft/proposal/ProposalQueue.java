@@ -217,8 +217,10 @@ public final class ProposalQueue {
 
     /** Works like {@link #run}, and also ends overdue waits and sends rejected entries again. */
     public void check() {
-        isCheckDue.set(true);
-        run();
+        if (!isIdle()) {
+            isCheckDue.set(true);
+            run();
+        }
     }
 
     private void sendOrRefuse() {
