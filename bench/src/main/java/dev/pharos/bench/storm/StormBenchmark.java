@@ -42,7 +42,7 @@ public final class StormBenchmark {
         this.nodes = nodes;
     }
 
-    /** Arguments: {@code SCRIPT FOLDER CLIENTS USES_PROXY}. */
+    /** Arguments: {@code SCRIPT FOLDER CLIENTS MODE}. The mode is kill, proxy or count. */
     public static void main(String[] arguments) {
         EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         int code = 1;
@@ -52,13 +52,15 @@ public final class StormBenchmark {
             StormPorts.start(clients);
             nodes.startAll();
             List<NginxProxy> proxies =
-                    Boolean.parseBoolean(arguments[3])
+                    arguments[3].equals("proxy")
                             ? startProxies(Path.of(arguments[1]), clients)
                             : List.of();
             StormBenchmark benchmark =
                     new StormBenchmark(nodes, new StormConnector(loops, proxies));
             benchmark.startClients(clients / StormClient.INSTANCES);
-            if (proxies.isEmpty()) {
+            if (arguments[3].equals("count")) {
+                benchmark.countReconnects();
+            } else if (proxies.isEmpty()) {
                 benchmark.killFollower();
                 benchmark.killAll();
             } else {
@@ -108,6 +110,17 @@ public final class StormBenchmark {
         nodes.startAll();
         TimeUnit.SECONDS.sleep(WATCH_SECONDS / 2); // its return must shorten no list either
         judge(before);
+    }
+
+    /** Changes no configuration, so that only the clients of the killed node cause work. */
+    private void countReconnects() throws Exception {
+        int follower = (nodes.leader().node() + 1) % ThreeMembers.SIZE;
+        Stopwatch begin = new Stopwatch(nodes, connector, clients.size() / ThreeMembers.SIZE);
+        nodes.kill(follower);
+        TimeUnit.SECONDS.sleep(1); // The clients notice the end of their connections.
+        awaitCurrent("start", begin);
+        TimeUnit.SECONDS.sleep(1); // Each new subscription gets a first push.
+        begin.print("one follower killed");
     }
 
     private void killAll() throws Exception {

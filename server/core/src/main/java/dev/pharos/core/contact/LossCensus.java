@@ -107,7 +107,8 @@ public final class LossCensus {
     /** The losses that belong together: their first and last second, and their number. */
     private record Group(long from, long to, int size) {
         boolean includesAny(TreeSet<Long> seconds) {
-            return !seconds.subSet(from, to + 1).isEmpty();
+            Long first = seconds.ceiling(from);
+            return first != null && first <= to;
         }
     }
 

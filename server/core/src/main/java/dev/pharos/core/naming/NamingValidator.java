@@ -117,7 +117,8 @@ public record NamingValidator(int metadataMax) {
         if (names.length() > CLUSTER_LIST_MAX) {
             return Optional.of(new Fault.TooLarge("clusters", names.length(), CLUSTER_LIST_MAX));
         }
-        return names.chars().allMatch(c -> AllowedCharacters.WORD.allows(c) || c == ',')
+        return names.isEmpty()
+                        || names.chars().allMatch(c -> AllowedCharacters.WORD.allows(c) || c == ',')
                 ? Optional.empty()
                 : Optional.of(new Fault.Invalid("clusters", names, CLUSTERS_EXPECTED));
     }

@@ -352,6 +352,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      * follows.
      */
     private final class ServicePush implements PushRequest {
+        private static final String TYPE = "NotifySubscriberRequest";
+
         private final ChangeEvent.ServiceChanged changed;
         private final @Nullable ServiceList encoded;
         private final Subscribed subscription;
@@ -396,19 +398,20 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         public Payload payload(String requestId) {
             sentNanos = System.nanoTime();
             services.pushes().sent();
-            ServiceName service = service();
             ServiceList list = list();
-            byte[] opening =
-                    ServiceJson.grpcOpening(
-                            list,
-                            json ->
-                                    json.object("headers", _ -> {})
-                                            .text("requestId", requestId)
-                                            .text("namespace", service.namespace().id())
-                                            .text("serviceName", service.name())
-                                            .text("groupName", service.group())
-                                            .text("module", "naming"));
-            return Payload.of("NotifySubscriberRequest", opening, end(list.view()));
+            byte[] names = list.view().encoded(ServicePush.class, ServicePush::names);
+            byte[] members = Payload.request(TYPE, requestId, names).json();
+            return Payload.of(TYPE, ServiceJson.grpcOpening(list, members), end(list.view()));
+        }
+
+        private static byte[] names(ServiceView view) {
+            ServiceName service = view.name();
+            return JsonWriter.object(
+                    json ->
+                            json.text("namespace", service.namespace().id())
+                                    .text("serviceName", service.name())
+                                    .text("groupName", service.group())
+                                    .text("module", "naming"));
         }
 
         private ServiceName service() {

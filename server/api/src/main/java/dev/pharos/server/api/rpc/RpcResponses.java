@@ -41,6 +41,8 @@ final class RpcResponses {
     private static final int UNFIT = 400;
     private static final int FEW_INSTANCES = 100;
 
+    private static final byte[] SUCCESS = success(_ -> {});
+
     private RpcResponses() {}
 
     static Payload ok(RpcCall call, Consumer<JsonWriter> more) {
@@ -72,7 +74,7 @@ final class RpcResponses {
      * Returns a response with an instance list. {@code end} is from {@link ServiceJson#grpcEnd}.
      */
     static Payload service(RpcCall call, ServiceList list, byte[] end) {
-        byte[] opening = ServiceJson.grpcOpening(list, json -> head(json, call, OK, 0));
+        byte[] opening = ServiceJson.grpcOpening(list, shared(call, SUCCESS).json());
         return Payload.of(type(call), opening, end);
     }
 
@@ -187,7 +189,8 @@ final class RpcResponses {
             case "AgentEndpointRegisterRpcRequest", "AgentEndpointDeregisterRpcRequest" ->
                     "AgentEndpointOperationResponse";
             case "ServiceQueryRequest" -> "QueryServiceResponse";
-            case "PersistentInstanceRequest" -> "InstanceResponse";
+            case "SubscribeServiceRequest" -> "SubscribeServiceResponse";
+            case "InstanceRequest", "PersistentInstanceRequest" -> "InstanceResponse";
             case "BatchAgentEndpointRequest" -> "AgentEndpointResponse";
             case "ConfigBatchListenRequest" -> "ConfigChangeBatchListenResponse";
             case String type ->

@@ -20,6 +20,9 @@ import java.util.function.Consumer;
 public final class ByteWriter {
     private static final int FIRST_BYTES = 256;
 
+    /** An ASCII text up to this length is written without a temporary array. */
+    private static final int SHORT_TEXT = 64;
+
     private ByteBuffer bytes = ByteBuffer.allocate(FIRST_BYTES);
     private final List<Phrase> pendingCodes = new ArrayList<>();
 
@@ -45,9 +48,30 @@ public final class ByteWriter {
 
     /** Writes a text. A lone surrogate, which UTF-8 cannot encode, becomes a question mark. */
     public void text(String value) {
+        if (value.length() <= SHORT_TEXT && isAscii(value)) {
+            ByteBuffer out = room(Integer.BYTES + value.length()).putInt(value.length());
+            for (int i = 0; i < value.length(); i++) {
+                out.put((byte) value.charAt(i));
+            }
+            return;
+        }
         byte[] utf8 = value.getBytes(UTF_8);
         int32(utf8.length);
         room(utf8.length).put(utf8);
+    }
+
+    private static boolean isAscii(String value) {
+        for (int i = 0; i < value.length(); i++) {
+            if (value.charAt(i) > Byte.MAX_VALUE) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Appends the bytes that another writer has written. */
+    public void append(ByteWriter other) {
+        room(other.size()).put(other.bytes.array(), 0, other.size());
     }
 
     /**

@@ -6,7 +6,6 @@ import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.replication.ReplicationMessages.Kind;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
@@ -69,31 +68,33 @@ final class WriteBroadcaster {
 
     private void send() {
         planned.set(false);
-        List<Delta> together = new ArrayList<>();
-        ByteWriter sized = new ByteWriter();
+        int writes = 0;
+        ByteWriter encoded = new ByteWriter();
         for (List<Delta> next = waiting.poll(); next != null; next = waiting.poll()) {
             count.addAndGet(-next.size());
             for (Delta write : next) {
-                ReplicationFields.delta(sized, write);
-                together.add(write);
-                if (sized.size() >= MESSAGE_BYTES) {
-                    send(together);
-                    together = new ArrayList<>();
-                    sized = new ByteWriter();
+                ReplicationFields.delta(encoded, write);
+                writes++;
+                if (encoded.size() >= MESSAGE_BYTES) {
+                    send(writes, encoded);
+                    writes = 0;
+                    encoded = new ByteWriter();
                 }
             }
         }
-        if (!together.isEmpty()) {
-            send(together);
+        if (writes > 0) {
+            send(writes, encoded);
         }
     }
 
-    private void send(List<Delta> writes) {
+    /** Sends encoded writes in the format {@link ReplicationFields#WRITES}. */
+    private void send(int writes, ByteWriter encoded) {
         byte[] message =
                 Kind.WRITES.message(
                         out -> {
                             out.int64(refMillis.getAsLong());
-                            ReplicationFields.WRITES.write(out, writes);
+                            out.int32(writes);
+                            out.append(encoded);
                         });
         peers.forEach(peer -> network.send(peer, Topic.REPLICATION, message));
     }

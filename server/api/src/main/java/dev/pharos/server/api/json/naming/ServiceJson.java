@@ -8,7 +8,6 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.client.ServiceList;
 import java.util.Arrays;
-import java.util.function.Consumer;
 
 /**
  * Encodes a service with its instances for subscribers, in the format of Nacos 2.5.1.
@@ -54,12 +53,12 @@ public final class ServiceJson {
      * Returns the start of the JSON of a gRPC message with an instance list. This part differs for
      * each client. {@link #grpcEnd} returns the rest.
      *
-     * @param members a function that writes the other fields of the message, such as the request id
+     * @param members a JSON object with the other fields of the message
      */
-    public static byte[] grpcOpening(ServiceList list, Consumer<JsonWriter> members) {
-        byte[] message = JsonWriter.object(members);
-        byte[] service = (",\"serviceInfo\":" + opening(list)).getBytes(UTF_8);
-        return joined(message, message.length - 1, service, 0);
+    public static byte[] grpcOpening(ServiceList list, byte[] members) {
+        byte[] service =
+                (",\"serviceInfo\":{\"lastRefTime\":" + list.stamp() + ",").getBytes(UTF_8);
+        return joined(members, members.length - 1, service, 0);
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.client.ServiceList;
 import java.util.List;
@@ -54,7 +55,10 @@ final class ServiceJsonTest {
     }
 
     private static String grpc(ServiceList list) {
-        return new String(ServiceJson.grpcOpening(list, json -> json.number("a", 1)), UTF_8)
+        return new String(
+                        ServiceJson.grpcOpening(
+                                list, JsonWriter.object(json -> json.number("a", 1))),
+                        UTF_8)
                 + new String(ServiceJson.grpcEnd(list.view(), "", false), UTF_8);
     }
 
