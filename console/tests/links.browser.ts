@@ -150,9 +150,8 @@ test('a copy shows its origin, and its edit reaches the original', async () => {
   expect(await page.getByText('gRPC client').count()).toBe(0);
   await screenshots(page, 'link-copy');
   const row = page.getByRole('row', { name: /127\.0\.0\.21/ });
-  await row.getByRole('button', { name: 'Delete' }).click();
-  await dialog(page).getByText('deregister the original on old').waitFor();
-  await answer(page, 'Cancel');
+  await row.getByText('Change the original on old').waitFor();
+  expect(await row.getByRole('button', { name: 'Delete' }).count()).toBe(0);
   await row.getByRole('button', { name: 'Edit' }).click();
   await dialog(page).getByText('affects the clients of both sides').waitFor();
   await dialog(page).getByLabel('Weight').fill('3');

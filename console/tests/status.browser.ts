@@ -58,6 +58,12 @@ test('gRPC clients at one address are listed apart, and their instances stay', a
 
   const page = await open(`clients?namespaceId=${namespaceId}&search=127.0.0.1`);
   await expect.poll(() => page.getByText('gRPC from port').count(), WAIT).toBe(2);
+  expect(
+    await page
+      .getByRole('row', { name: 'gRPC from port' })
+      .getByText(`:${new URL(url).port}`)
+      .count(),
+  ).toBe(2);
   await page.getByText('None: registered by address').click();
   await page.getByRole('link', { name: 'by-hand' }).waitFor();
   expect(await page.locator('.interests').innerText()).not.toMatch(/provider|consumer/);
@@ -66,9 +72,11 @@ test('gRPC clients at one address are listed apart, and their instances stay', a
   const provider = { ...byHand, serviceName: 'provider', port: '81' };
   expect(await call('DELETE', 'v1/ns/instance', provider)).toBe('ok');
   await page.goto(`${url}#/services/detail?namespaceId=${namespaceId}&serviceName=provider`);
-  await page.getByRole('row', { name: 'Owned by a gRPC client' }).getByText('Delete').click();
-  await dialog(page).getByText('it stays until that client deregisters it').waitFor();
+  const owned = page.getByRole('row', { name: 'Owned by a gRPC client' });
+  await owned.getByRole('button', { name: 'Edit' }).waitFor();
+  expect(await owned.getByRole('button', { name: 'Delete' }).count()).toBe(0);
   await screenshot(page, 'grpc-instance-stays');
+  await owned.getByRole('switch').click();
   await answer(page, 'Switch off');
   await page.locator('.overrides', { hasText: 'Switched off' }).waitFor();
   expect(await call('GET', 'v1/ns/instance/list', provider)).toContain('"hosts":[]');

@@ -71,6 +71,18 @@ export default function ClientsPage() {
               return t('gRPC from port {ports}', { ports: grpcPorts.join(', ') });
             },
           },
+          {
+            title: t('Node'),
+            responsive: ['md'],
+            render: (_, { nodes }) =>
+              nodes.length === 0
+                ? '–'
+                : nodes.map((node) => (
+                    <div key={node} className="address">
+                      {plain(node)}
+                    </div>
+                  )),
+          },
           { title: t('Version'), responsive: ['md'], render: (_, one) => plain(one.agent || '–') },
           {
             title: t('Registered'),

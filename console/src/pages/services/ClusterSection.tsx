@@ -16,7 +16,7 @@ import { Metadata } from '../../components/Metadata';
 import { plain } from '../../components/text';
 import { useAction } from '../../components/useAction';
 import { useConfirm } from '../../components/useConfirm';
-import { useTranslation, type Text } from '../../i18n';
+import { useTranslation } from '../../i18n';
 import { originOf } from './copies';
 import { HealthCheckDialog } from './HealthCheckDialog';
 import { InstanceDialog } from './InstanceDialog';
@@ -67,12 +67,17 @@ export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
   const findUnconfirmed = ({ ip, port }: Instance) => unconfirmed.find((one) => one.ip === ip && one.port === port);
   const isLast = (instance: Instance) =>
     instance.enabled && instance.healthy && instance.weight > 0 && instances.data?.service.callableCount === 1;
-  const switchOffCopy = (instance: Instance, title: string, advice: Text) => {
+  const switchOffCopy = (instance: Instance) => {
     confirm({
-      title,
+      title: t('Switch off {name}?', { name: nameOf(instance) }),
       effect: (
         <>
-          <p>{t(advice, { origin: originOf(instance) })}</p>
+          <p>
+            {t(
+              'This instance is a copy from {origin}. A link passes a new weight or state on to the original, so the change affects the clients of both sides. The link undoes a change of the metadata.',
+              { origin: originOf(instance) },
+            )}
+          </p>
           {isLast(instance) && <LastInstance place={place} />}
         </>
       ),
@@ -83,11 +88,7 @@ export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
   };
   const switchTo = (instance: Instance, enabled: boolean) => {
     if (!enabled && originOf(instance) !== '') {
-      switchOffCopy(
-        instance,
-        t('Switch off {name}?', { name: nameOf(instance) }),
-        'This instance is a copy from {origin}. A link passes a new weight or state on to the original, so the change affects the clients of both sides. The link undoes a change of the metadata.',
-      );
+      switchOffCopy(instance);
       return;
     }
     const change = () => overrideInstance(place, instance, { enabled });
@@ -112,32 +113,6 @@ export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
       done: 'Saved',
       change: () => resetOverride(place, instance),
     });
-  const offerSwitchOff = (instance: Instance) => {
-    if (originOf(instance) !== '') {
-      switchOffCopy(
-        instance,
-        t('{name} cannot be deleted', { name: nameOf(instance) }),
-        'This instance is a copy from {origin}. To remove it, deregister the original on {origin}. If you switch the copy off, the link switches the original off too.',
-      );
-      return;
-    }
-    confirm({
-      title: t('{name} cannot be deleted', { name: nameOf(instance) }),
-      effect: (
-        <>
-          <p>
-            {t(
-              'A gRPC client owns this instance, so it stays until that client deregisters it or disconnects. A deregistration over HTTP is answered with "ok", but has no effect. Switch the instance off to stop calls to it.',
-            )}
-          </p>
-          {isLast(instance) && <LastInstance place={place} />}
-        </>
-      ),
-      button: 'Switch off',
-      done: 'The instance is switched off',
-      change: () => overrideInstance(place, instance, { enabled: false }),
-    });
-  };
   const remove = (instance: Instance) =>
     confirm({
       title: t('Delete {name}?', { name: nameOf(instance) }),
@@ -257,11 +232,6 @@ export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
                   {one.override && (
                     <Button type="link" size="small" onClick={() => reset(one)}>
                       {t('Reset')}
-                    </Button>
-                  )}
-                  {one.ownedByConnection && one.enabled && !findUnconfirmed(one) && (
-                    <Button type="link" size="small" danger onClick={() => offerSwitchOff(one)}>
-                      {t('Delete')}
                     </Button>
                   )}
                   {!one.ephemeral && (

@@ -128,7 +128,7 @@ final class RollingUpgradeFaultIT {
                                                     "\"change\":\"create user before\"",
                                                     "\"change\":\"create-namespace id=before"
                                                             + " name=before\""));
-            assertThat(run(last, "status")).doesNotContain("DOWN");
+            assertThat(run(last, "status", "--json")).doesNotContain("DOWN");
 
             upgrade(cluster, last);
             addUserAndNamespace(last, "after");

@@ -121,6 +121,12 @@ public record LocalClients(
     }
 
     @Override
+    public CompletionStage<List<NodeClients>> interestsByNode(List<String> ips) {
+        NodeAddress here = connections.load().node();
+        return interests(ips).thenApply(all -> List.of(new NodeClients(here, all.found())));
+    }
+
+    @Override
     public CompletionStage<List<PushReport>> pushes() {
         List<Subscriber> slow = List.copyOf(dispatcher.slowSubscribers());
         return CompletableFuture.completedStage(List.of(new PushReport(samples.get(), slow)));

@@ -20,7 +20,9 @@ import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.client.ClientDirectory.ClientInterests;
+import dev.pharos.server.spi.client.ClientDirectory.NodeClients;
 import dev.pharos.server.spi.client.ClientDirectory.Program;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Lists client programs with their registrations, subscriptions and configuration listeners.
@@ -68,6 +69,7 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
      * @param byAddress if true, the entry is not a program. It holds the instances at this address
      *     that were registered without gRPC.
      * @param grpcPorts the client's ports of its gRPC connections
+     * @param nodes the addresses of the nodes that serve the program. Empty if byAddress is true.
      */
     public record Client(
             String ip,
@@ -75,6 +77,7 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
             String agent,
             boolean byAddress,
             Set<String> grpcPorts,
+            Set<String> nodes,
             Set<ServiceName> registered,
             Set<ServiceName> subscribed,
             List<ListenedConfig> listened) {}
@@ -106,11 +109,17 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
 
         // Only the programs on this page are looked up, because a large cluster has many clients.
         List<String> ips = page.items().stream().map(Program::ip).distinct().toList();
-        List<ClientInterests> found = StageFailures.await(clients.interests(ips)).found();
-        var interests =
-                found.stream().collect(Collectors.groupingBy(one -> Program.of(one.client())));
+        Map<Program, List<ClientInterests>> interests = new HashMap<>();
+        Map<Program, Set<String>> nodes = new HashMap<>();
         Map<String, Program> connections = new HashMap<>();
-        found.forEach(one -> connections.put(one.client().id(), Program.of(one.client())));
+        for (NodeClients served : StageFailures.await(clients.interestsByNode(ips))) {
+            for (ClientInterests one : served.clients()) {
+                Program program = Program.of(one.client());
+                interests.computeIfAbsent(program, _ -> new ArrayList<>()).add(one);
+                nodes.computeIfAbsent(program, _ -> new TreeSet<>()).add(served.node().toString());
+                connections.put(one.client().id(), program);
+            }
+        }
 
         Map<Program, Set<ServiceName>> registered = new HashMap<>();
         page.items().forEach(one -> registered.put(one, new TreeSet<>()));
@@ -126,11 +135,15 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
                         describe(
                                 one,
                                 interests.getOrDefault(one, List.of()),
+                                nodes.getOrDefault(one, Set.of()),
                                 registered.getOrDefault(one, Set.of())));
     }
 
     private static Client describe(
-            Program program, List<ClientInterests> connections, Set<ServiceName> registered) {
+            Program program,
+            List<ClientInterests> connections,
+            Set<String> nodes,
+            Set<ServiceName> registered) {
         Set<String> agents = new TreeSet<>();
         Set<String> grpcPorts = new TreeSet<>();
         Set<ServiceName> subscribed = new TreeSet<>();
@@ -149,6 +162,7 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
                 agents.stream().filter(one -> isUseful(one, agents)).collect(joining(", ")),
                 program.connection().equals(BY_ADDRESS),
                 grpcPorts,
+                nodes,
                 registered,
                 subscribed,
                 List.copyOf(listened.values()));

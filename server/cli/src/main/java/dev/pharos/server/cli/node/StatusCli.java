@@ -27,12 +27,6 @@ import picocli.CommandLine.Option;
 public final class StatusCli implements Callable<Integer> {
     private static final List<Phrase> MODES =
             List.of(Phrase.inContext("word of a node", "standalone"), new Phrase("cluster"));
-    private static final List<Phrase> STATES =
-            List.of(
-                    new Phrase("STARTING"),
-                    new Phrase("UP"),
-                    new Phrase("SUSPICIOUS"),
-                    new Phrase("DOWN"));
     private static final List<Phrase> ROLES =
             List.of(
                     new Phrase("LEADER"),
@@ -116,7 +110,7 @@ public final class StatusCli implements Callable<Integer> {
         command.line("");
         command.listing(members)
                 .column(new Phrase("MEMBER"), one -> one.text("address", ""))
-                .column(new Phrase("STATE"), one -> Words.translated(one.text("state", ""), STATES))
+                .column(new Phrase("STATE"), StatusCli::state)
                 .column(
                         new Phrase("ROLE"),
                         one -> Words.translated(extendInfo(one).text("role", "-"), ROLES))
@@ -177,6 +171,11 @@ public final class StatusCli implements Callable<Integer> {
         for (String member : List.of("name", "place", "cause", "remedy", "since")) {
             json.text(member, finding.json().text(member, ""));
         }
+    }
+
+    /** Calls each member that is not up unreachable, as the console and the findings do. */
+    private static Phrase state(JsonObject member) {
+        return member.text("state", "").equals("UP") ? new Phrase("UP") : new Phrase("UNREACHABLE");
     }
 
     private static Phrase problem(JsonObject member, List<ReportedFinding> findings) {

@@ -125,6 +125,23 @@ public record ClusterClients(ClientDirectory local, PeerNetwork network, Cluster
     }
 
     @Override
+    public CompletionStage<List<NodeClients>> interestsByNode(List<String> ips) {
+        return gather(
+                        local.interestsByNode(ips).thenApply(Survey::complete),
+                        node -> interestsAt(node, ips))
+                .thenApply(Survey::found);
+    }
+
+    private CompletionStage<NodeClients> interestsAt(NodeId node, List<String> ips) {
+        // If the node has left the cluster in the meantime, it counts as a node without an answer.
+        return request(node, ClientQuery.INTERESTS, ips)
+                .thenApply(
+                        found ->
+                                new NodeClients(
+                                        view.now().find(node).orElseThrow().address(), found));
+    }
+
+    @Override
     public CompletionStage<List<PushReport>> pushes() {
         return askAll(ClientQuery.PUSHES, "");
     }

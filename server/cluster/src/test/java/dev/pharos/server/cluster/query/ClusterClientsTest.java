@@ -101,6 +101,9 @@ final class ClusterClientsTest {
                 .allSatisfy(found -> assertThat(found.services()).containsExactly(ORDERS))
                 .extracting(found -> found.client().ip())
                 .containsExactlyInAnyOrder("10.1.0.1", "10.1.0.2", "10.1.0.3");
+        assertThat(now(one.interestsByNode(List.of("a", "b", "c"))))
+                .map(at -> at.clients().getFirst().client().ip() + " " + at.node())
+                .containsExactlyInAnyOrder("a 10.0.0.1:8848", "b 10.0.0.2:8848", "c 10.0.0.3:8848");
         assertThat(now(one.listeningClients(KEY)).found())
                 .as("clients over HTTP may be known to several nodes")
                 .containsExactly(
@@ -305,6 +308,12 @@ final class ClusterClientsTest {
                             List.of(
                                     new ClientInterests(
                                             client, List.of(ORDERS), Map.of(KEY, "m")))));
+        }
+
+        @Override
+        public CompletionStage<List<NodeClients>> interestsByNode(List<String> ips) {
+            return interests(ips)
+                    .thenApply(all -> List.of(new NodeClients(address(number), all.found())));
         }
 
         @Override

@@ -40,6 +40,9 @@ public interface ClientDirectory {
     record ClientInterests(
             Subscriber client, List<ServiceName> services, Map<ConfigKey, String> configs) {}
 
+    /** The clients that one node serves. */
+    record NodeClients(NodeAddress node, List<ClientInterests> clients) {}
+
     /** Client that listens to a configuration, with the md5 of the content that it has. */
     record ListeningClient(Subscriber client, String md5) {}
 
@@ -232,6 +235,9 @@ public interface ClientDirectory {
      * subscribing client is also found by its id, except on nodes of release 0.3.
      */
     CompletionStage<Survey<ClientInterests>> interests(List<String> ips);
+
+    /** Returns the same clients as {@link #interests}, grouped by the node that serves them. */
+    CompletionStage<List<NodeClients>> interestsByNode(List<String> ips);
 
     /** Returns the push statistics of each node. Nodes that run an older release are left out. */
     CompletionStage<List<PushReport>> pushes();
