@@ -11,7 +11,7 @@ LOGIN=
 DATABASE_PID=
 POSTGRESQL_HOME=
 SHOP_PID=
-SLEEP_PID=
+TERMINAL_MODES=
 
 usage() {
     paragraphs -- <<'TEXT'
@@ -59,9 +59,10 @@ read_flags() {
     DATABASE_PORT=$((PORT + 3 - 1000))
 }
 
-# Runs a command without the caller's variables, which may name a real cluster or database.
-isolated() {
-    env -i "PATH=$PATH" "PHAROS_JAVA_HOME=$JAVA_HOME" "PHAROS_JAVA_OPTS=$(flags_without_settings)" \
+# Replaces a subshell with a command. The command does not get the caller's variables, which may name a
+# real cluster or database.
+exec_isolated() {
+    exec env -i "PATH=$PATH" "PHAROS_JAVA_HOME=$JAVA_HOME" "PHAROS_JAVA_OPTS=$(flags_without_settings)" \
         "PHAROS_LANGUAGE=$LANGUAGE_CODE" "$@"
 }
 
@@ -212,23 +213,50 @@ start_nodes() {
     for port in $PORTS; do
         phrase "starting the node on {port} ..." -- port "$port"
         make_node "$port"
-        started=$(isolated sh "$SCRATCH/$port/bin/startup.sh") ||
+        started=$(exec_isolated sh "$SCRATCH/$port/bin/startup.sh") ||
             die "the demo cannot start; if a port is in use, select other ports: --port {port}" \
                 -- port "$((PORT + 10))"
         LOGIN=$(say "$started" | sed -n 's/^administrator: \(user .*, password [^ ]*\).*/\1/p')$LOGIN
     done
 }
 
-open_shop() {
+store_samples() {
     (run_java "$LIB" cli -XX:TieredStopAtLevel=1 dev.pharos.server.cli.demo.DemoMain "$SCRATCH/$PORT/data")
-    # shellcheck disable=SC2086
-    run_java "$LIB" cli -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED dev.pharos.server.cli.demo.Shop \
-        $PORTS >"$SCRATCH/shop.log" 2>&1 </dev/null &
+}
+
+# Returns whether the terminal belongs to this job. A job in the background would be stopped if it
+# read from the terminal.
+in_foreground() {
+    if [ -r /proc/$$/stat ]; then
+        sed 's/.*) //' /proc/$$/stat | { read -r _ _ group _ _ foreground _ && [ "$group" = "$foreground" ]; }
+    else
+        ps -o stat= -p $$ | grep -q +
+    fi
+}
+
+# Opens the descriptor 3 for the keys. A terminal then passes on each key without Enter.
+open_keys() {
+    if [ -t 0 ] && in_foreground; then
+        TERMINAL_MODES=$(stty -g)
+        stty -icanon -echo min 1 time 0
+    elif [ -t 0 ] || ! (exec 3<&0) 2>/dev/null; then
+        exec </dev/null
+    fi
+    exec 3<&0
+}
+
+# The shop's process also reads the keys. It is isolated because it starts the killed nodes again.
+open_shop() {
+    # The inner shell expands its own arguments, and PORTS is a list.
+    # shellcheck disable=SC2016,SC2086
+    exec_isolated "BIN=$BIN" sh -c '. "$BIN/common.sh" && find_java && run_java "$@"' sh \
+        "$LIB" cli -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
+        dev.pharos.server.cli.demo.DemoKeys "$SCRATCH" $PORTS <&3 3<&- &
     SHOP_PID=$!
 }
 
 show_what_to_try() {
-    url=http://127.0.0.1:$((PORT + 2))/nacos # of the node that is not killed
+    url=http://127.0.0.1:$((PORT + 2))/nacos
     console=$url/
     [ ! -f "$LIB/without-console" ] ||
         console=$(phrase "none: this build has no web console")
@@ -242,35 +270,38 @@ Three nodes run on {ports}, reachable from this machine only.
 TEXT
     [ -z "$DATABASE" ] || phrase "  database  {command}" -- command "$DATABASE_CLIENT"
     say
-    paragraphs -- folder "$(typed "$SCRATCH")" url "$url" first "$PORT" second $((PORT + 1)) third $((PORT + 2)) <<'TEXT'
-Try this in a second terminal, and watch the console's pages Services and Cluster:
+    paragraphs -- folder "$(typed "$SCRATCH")" url "$url" port $((PORT + 2)) <<'TEXT'
+Try this in a second terminal:
   cd {folder}
   curl -X PUT '{url}/v1/ns/instance?serviceName=hello&ip=127.0.0.1&port=8080'
   curl -X POST '{url}/v1/cs/configs?dataId=hello&group=demo&content=world'
-  {first}/bin/pharos status                 # which node leads?
-  kill -9 $(awk '{print $2+0; exit}' {first}/data/pharos.lock)    # if it led, another one takes over
-  kill -9 $(awk '{print $2+0; exit}' {second}/data/pharos.lock)
-  {third}/bin/pharos status                 # the last node is a candidate, and says why
-  {first}/bin/startup.sh                    # a leader in a higher term
-  {first}/bin/pharos config get hello --group demo    # nothing is lost
+  {port}/bin/pharos config get hello --group demo
+  {port}/bin/pharos status
 
-The instance hello sends no heartbeats, so it expires soon. The eight clients of a small shop call each other.
-When you kill their node, they reconnect to another node. A change request waits for your review.
-Ctrl-C ends the demo, and deletes that folder.
+The instance hello sends no heartbeats, so it expires soon. A change request waits for your review.
+Watch the console's pages Services and Cluster. If its node is dead, use the port of another node.
+
+The eight clients of a small shop call each other. Press a key in this terminal:
+  k   kill the leader; after a second k, the last node stays a candidate and says why
+  c   cut the shop off from the registry
+  r   repair everything
+Ctrl-C ends the demo, and deletes its folder.
 TEXT
+    say
 }
 
 # Also stops nodes that the user has started again.
 clean_up() {
-    trap '' INT TERM HUP PIPE
+    trap '' INT TERM HUP PIPE TTOU
     set +e # a closed terminal must not end the clean-up
+    [ -z "$TERMINAL_MODES" ] || stty "$TERMINAL_MODES" 2>/dev/null
+    [ -z "$SHOP_PID" ] || { kill "$SHOP_PID" && wait "$SHOP_PID"; } 2>/dev/null
+    [ -z "$TERMINAL_MODES" ] || say
     phrase "ending the demo ..."
-    [ -z "$SLEEP_PID" ] || kill "$SLEEP_PID" 2>/dev/null
-    [ -z "$SHOP_PID" ] || kill "$SHOP_PID" 2>/dev/null
     stopping=
     for port in $PORTS; do
         [ -d "$SCRATCH/$port" ] || continue
-        isolated sh "$SCRATCH/$port/bin/shutdown.sh" >/dev/null &
+        exec_isolated sh "$SCRATCH/$port/bin/shutdown.sh" >/dev/null &
         stopping="$stopping $!"
     done
     for pid in $stopping; do
@@ -287,14 +318,12 @@ find_java
 SCRATCH=$(mktemp -d "${TMPDIR:-/tmp}/pharos-demo.XXXXXX")
 SCRATCH=$(absolute "$SCRATCH") # in a step of its own, so that a failure of mktemp ends the script
 trap clean_up EXIT
-trap 'exit 0' INT TERM HUP
+trap 'exit 0' INT TERM HUP QUIT
 [ -z "$DATABASE" ] || start_database
 start_nodes
-open_shop
+store_samples
+open_keys
 show_what_to_try
-# A signal ends the wait at once; a sleep in the foreground would delay it.
-while :; do
-    sleep 3600 &
-    SLEEP_PID=$!
-    wait "$SLEEP_PID"
-done
+open_shop
+# A signal ends the wait at once; a command in the foreground would delay it.
+wait "$SHOP_PID"

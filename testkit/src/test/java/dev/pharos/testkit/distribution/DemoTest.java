@@ -11,6 +11,7 @@ import dev.pharos.testkit.machine.JvmFlags;
 import dev.pharos.testkit.machine.Tools;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the demo, and the commands that it tells its user to try. */
+/** Runs the demo, and the commands and keys that it tells its user to try. */
 final class DemoTest {
     private static final Pattern LOGIN = Pattern.compile("login +user nacos, password (\\S+)");
     private static final Pattern DATABASE_CLIENT = Pattern.compile("(?m)^  database +(.+)");
@@ -37,11 +38,9 @@ final class DemoTest {
                     "ok",
                     "cs/configs",
                     "true",
-                    "which node leads",
+                    "pharos status",
                     "LEADER",
-                    "a candidate",
-                    "CANDIDATE",
-                    "nothing is lost",
+                    "config get",
                     "world");
 
     @TempDir private Path temp;
@@ -109,14 +108,34 @@ final class DemoTest {
                 assertThat(scratch.resolve(port + "/data/database-id")).doesNotExist();
             }
             follow(scratch, toTry.group(2).lines().toList());
+            // The shop stays cut off until the nodes have noticed it.
+            press(demo, output, "", "calls: [1-9]");
+            press(demo, output, "c", "shop cut off");
+            await().until(
+                            () -> last.ask("GET", "/actuator/health"),
+                            seen -> seen.contains("unconfirmed"));
+            String calls = press(demo, output, "", "calls: \\d+ ok");
+            press(demo, output, "", "shop cut off . (?!" + calls + ")calls");
+            press(demo, output, "r", "3/3 nodes . calls");
+            await().until(
+                            () -> last.ask("GET", "/actuator/health"),
+                            seen -> !seen.contains("unconfirmed"));
+            press(demo, output, "kk", "stays a candidate: .*unreachable");
+            press(demo, output, "k", "no leader to kill");
+            assertThat(press(demo, output, "r", "leader \\d+, term \\d+ . 3/3 nodes .*failed"))
+                    .endsWith(" 0 failed");
+            demo.getOutputStream().close();
             await().ignoreExceptions()
                     .until(
                             () -> last.send("GET", "/actuator/health/durable").statusCode(),
                             seen -> seen == 200);
             await().ignoreExceptions().untilAsserted(() -> expectShop(last, token));
 
+            assertThat(last.read("demo", "hello")).contains("world");
+            assertThat(demo.isAlive()).as("the demo outlives its input").isTrue();
+
             List<ProcessHandle> started = new ArrayList<>(demo.descendants().toList());
-            for (int running : List.of(port, port + 2)) {
+            for (int running : List.of(port, port + 1, port + 2)) {
                 started.add(
                         ProcessHandle.of(UnpackedDistribution.pid(scratch.resolve("" + running)))
                                 .orElseThrow());
@@ -130,6 +149,22 @@ final class DemoTest {
             demo.destroy();
             demo.waitFor();
         }
+    }
+
+    /** Sends keys, and returns the first new output that matches. Enter prints the status line. */
+    private static String press(Process demo, Path output, String keys, String expected)
+            throws Exception {
+        int before = Files.readString(output).length();
+        Pattern pattern = Pattern.compile(expected);
+        demo.outputWriter().write(keys);
+        Callable<String> printed =
+                () -> {
+                    demo.outputWriter().append('\n').flush();
+                    return Files.readString(output).substring(before);
+                };
+        String text =
+                await().pollInterval(Duration.ofMillis(500)).until(printed, pattern.asPredicate());
+        return pattern.matcher(text).results().findFirst().orElseThrow().group();
     }
 
     /** Runs a query with the database client that the demo has shown. */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,6 +26,7 @@ public final class SampleConnection implements AutoCloseable {
     private final EventLoops loops = new EventLoops(1);
     private final GrpcClient client;
     private final String ip;
+    private final Duration timeout;
 
     /**
      * Connects to a port on loopback, and waits until the server has accepted the set-up. If that
@@ -33,7 +35,18 @@ public final class SampleConnection implements AutoCloseable {
      * @param ip the address that the client reports, or an empty string
      */
     public SampleConnection(int grpcPort, String app, String ip) {
+        this(grpcPort, app, ip, TIMEOUT, _ -> {});
+    }
+
+    /**
+     * Connects with another timeout, and passes on the pushes.
+     *
+     * @param pushed gets the JSON of each push. It runs on an event loop, so it must not block.
+     */
+    public SampleConnection(
+            int grpcPort, String app, String ip, Duration timeout, Consumer<String> pushed) {
         this.ip = ip;
+        this.timeout = timeout;
         client =
                 new GrpcClient(
                         loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), grpcPort));
@@ -48,11 +61,12 @@ public final class SampleConnection implements AutoCloseable {
                                 + "'}"),
                 push -> {
                     if (!setUp.complete(true)) {
+                        pushed.accept(new String(push.json(), UTF_8));
                         client.answer(acknowledgement(push));
                     }
                 },
                 _ -> setUp.complete(false));
-        setUp.completeOnTimeout(false, TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+        setUp.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 
     /**
@@ -71,7 +85,7 @@ public final class SampleConnection implements AutoCloseable {
 
     /** Works like {@link #ask}, and returns the JSON of the response. */
     public String call(String type, String members) throws IOException {
-        return new String(client.call(payload(type, members), TIMEOUT).json(), UTF_8);
+        return new String(client.call(payload(type, members), timeout).json(), UTF_8);
     }
 
     private Payload acknowledgement(Payload push) {

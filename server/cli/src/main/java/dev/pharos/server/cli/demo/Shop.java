@@ -1,6 +1,7 @@
 package dev.pharos.server.cli.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toMap;
 
 import dev.pharos.core.model.CommaList;
 import dev.pharos.server.api.grpc.SampleConnection;
@@ -12,6 +13,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -21,9 +24,12 @@ import java.util.concurrent.locks.LockSupport;
  *
  * @param machine the address that this process reports, as if it had its own machine
  */
-record Shop(String app, String machine, List<String> callees, ServerSocket server) {
+record Shop(String app, String machine, Map<String, Callee> callees, ServerSocket server) {
     private static final Duration PAUSE = Duration.ofSeconds(2);
-    private static final int GRPC_OFFSET = 1000;
+    private static final Duration CALL_INTERVAL = Duration.ofMillis(500);
+
+    /** The timeout of requests to the registry, which is the default of the Java client. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** Each application with the services that it calls. */
     private static final List<String> APPS =
@@ -33,61 +39,68 @@ record Shop(String app, String machine, List<String> callees, ServerSocket serve
                     "payments",
                     "inventory");
 
-    /** Runs two processes of each application until the JVM ends. Takes the nodes' HTTP ports. */
-    public static void main(String[] ports) throws IOException {
+    /** Runs two processes of each application until the JVM ends. */
+    static void open(List<Relay> nodes, Callee.Counts counts) throws IOException {
         for (int number = 0; number < 2 * APPS.size(); number++) {
             List<String> names = CommaList.parse(APPS.get(number / 2));
             var server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-            Shop shop =
-                    new Shop(
-                            names.getFirst(),
-                            "127.0.1." + (number + 1),
-                            names.subList(1, names.size()),
-                            server);
+            Map<String, Callee> callees =
+                    names.stream().skip(1).collect(toMap(name -> name, _ -> new Callee(counts)));
+            Shop shop = new Shop(names.getFirst(), "127.0.1." + (number + 1), callees, server);
             int first = number;
             Thread.startVirtualThread(shop::answerCalls);
-            new Thread(() -> shop.run(ports, first)).start();
+            Thread.startVirtualThread(shop::makeCalls);
+            Thread.startVirtualThread(() -> shop.run(nodes, first));
         }
     }
 
-    private void run(String[] ports, int first) {
+    private void run(List<Relay> nodes, int first) {
+        Optional<SampleConnection> previous = Optional.empty();
         for (int next = first; ; next++) {
-            int port = Integer.parseInt(ports[next % ports.length]) + GRPC_OFFSET;
-            try (var node = new SampleConnection(port, app, machine)) {
-                String instance =
-                        ",'type':'registerInstance','instance':{'ip':'127.0.0.1','port':"
-                                + server.getLocalPort()
-                                + "}";
-                while (node.ask("InstanceRequest", service(app) + instance)) {
-                    work(node);
-                    LockSupport.parkNanos(PAUSE.toNanos());
-                }
-            } catch (IOException _) {
-                // The node has failed. The loop goes on with the next node.
+            int port = nodes.get(next % nodes.size()).port();
+            var node = new SampleConnection(port, app, machine, TIMEOUT, this::receive);
+            if (register(node)) {
+                // Like the Java client, the shop keeps a failed connection until it has a new
+                // connection.
+                previous.ifPresent(SampleConnection::close);
+                previous = Optional.of(node);
+                workUntilFailure(node);
+            } else {
+                node.close();
             }
             LockSupport.parkNanos(PAUSE.toNanos() / 10);
         }
     }
 
+    private boolean register(SampleConnection node) {
+        return node.ask(
+                "InstanceRequest",
+                service(app)
+                        + ",'type':'registerInstance','instance':{'ip':'127.0.0.1','port':"
+                        + server.getLocalPort()
+                        + "}");
+    }
+
+    private void workUntilFailure(SampleConnection node) {
+        try {
+            do {
+                work(node);
+                LockSupport.parkNanos(PAUSE.toNanos());
+            } while (register(node));
+        } catch (IOException _) {
+            // The node has failed. The caller goes on with the next node.
+        }
+    }
+
     private void work(SampleConnection node) throws IOException {
+        for (String callee : callees.keySet()) {
+            receive(node.call("SubscribeServiceRequest", service(callee) + ",'subscribe':true"));
+        }
         String config = "'group':'DEFAULT_GROUP','dataId':'" + app + ".yaml'";
         String md5 = Json.parse(node.call("ConfigQueryRequest", "," + config)).text("md5", "");
         node.ask(
                 "ConfigBatchListenRequest",
                 ",'listen':true,'configListenContexts':[{" + config + ",'md5':'" + md5 + "'}]");
-        for (String callee : callees) {
-            JsonObject answer =
-                    Json.parse(
-                            node.call(
-                                    "SubscribeServiceRequest",
-                                    service(callee) + ",'subscribe':true"));
-            for (JsonObject host :
-                    answer.object("serviceInfo").orElse(JsonObject.EMPTY).objects("hosts")) {
-                if (host.text("ip", "").equals("127.0.0.1")) {
-                    call(host);
-                }
-            }
-        }
         if (app.equals("inventory")) {
             // The two processes compete for the lock, so that only one of them counts the stock.
             node.ask(
@@ -98,13 +111,20 @@ record Shop(String app, String machine, List<String> callees, ServerSocket serve
         }
     }
 
-    /** Calls an instance on this machine. */
-    private static void call(JsonObject host) {
-        try (var socket = new Socket(InetAddress.getLoopbackAddress(), host.integer("port", 0))) {
-            socket.setSoTimeout((int) PAUSE.toMillis());
-            var _ = socket.getInputStream().read();
-        } catch (IOException _) {
-            // An instance that the user has registered may not answer.
+    /** Keeps the list of instances, if a response or a push contains such a list. */
+    private void receive(String json) {
+        JsonObject serviceInfo = Json.parse(json).object("serviceInfo").orElse(JsonObject.EMPTY);
+        Callee callee = callees.get(serviceInfo.text("name", ""));
+        if (callee != null) {
+            callee.update(serviceInfo);
+        }
+    }
+
+    /** Runs on its own thread, so that the calls go on while the registry does not answer. */
+    private void makeCalls() {
+        while (!server.isClosed()) {
+            callees.values().forEach(Callee::call);
+            LockSupport.parkNanos(CALL_INTERVAL.toNanos());
         }
     }
 
