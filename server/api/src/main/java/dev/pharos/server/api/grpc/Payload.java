@@ -116,10 +116,10 @@ public final class Payload {
         if (sharedJson.length < 2 || sharedJson[0] != '{') {
             throw new IllegalArgumentException("sharedJson: expected a JSON object");
         }
-        StringBuilder opening = new StringBuilder(start);
-        JsonStringEncoder.getInstance().quoteAsString(requestId, opening);
-        opening.append(sharedJson[1] == '}' ? "\"" : "\",");
-        byte[] bytes = opening.toString().getBytes(StandardCharsets.UTF_8);
+        String id = new String(JsonStringEncoder.getInstance().quoteAsString(requestId));
+        byte[] bytes =
+                (start + id + (sharedJson[1] == '}' ? "\"" : "\","))
+                        .getBytes(StandardCharsets.UTF_8);
         return new Payload(type, Map.of(), "", bytes, sharedJson, 1, 0, null);
     }
 

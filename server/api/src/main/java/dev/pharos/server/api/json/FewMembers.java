@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -63,8 +64,9 @@ final class FewMembers extends AbstractMap<String, @Nullable Object> {
 
     /** Returns the position of a name, or the end if the name is missing. */
     private int indexOf(Object name) {
+        int hash = name.hashCode();
         int at = 0;
-        while (at < end && !name.equals(fields[at])) {
+        while (at < end && !(Objects.hashCode(fields[at]) == hash && name.equals(fields[at]))) {
             at += 2;
         }
         return at;

@@ -192,15 +192,18 @@ public final class Json {
     }
 
     private JsonObject members() throws IOException {
+        if (parser.nextToken() == JsonToken.END_OBJECT) {
+            return JsonObject.EMPTY;
+        }
         Map<String, @Nullable Object> members = new FewMembers();
-        while (parser.nextToken() != JsonToken.END_OBJECT) {
+        do {
             String name = requireCharacters(parser.currentName());
             parser.nextToken();
             if (members.size() == FewMembers.SIZE_MAX && members instanceof FewMembers) {
                 members = new LinkedHashMap<>(members);
             }
             members.put(name, value());
-        }
+        } while (parser.nextToken() != JsonToken.END_OBJECT);
         return new JsonObject(members);
     }
 
