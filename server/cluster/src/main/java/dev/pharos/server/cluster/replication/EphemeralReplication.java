@@ -252,7 +252,12 @@ public final class EphemeralReplication implements AutoCloseable {
         if (isComparisonDue()) {
             comparedMillis = runtime.steadyMillis();
             compactVersions();
-            peers.all().forEach(this::compare);
+            for (ReplicationPeer peer : peers.all()) {
+                // While two nodes agree, only the node with the lower id asks.
+                if (!peer.takeConfirmation() || self.compareTo(peer.id) < 0) {
+                    compare(peer);
+                }
+            }
         }
     }
 
@@ -492,6 +497,7 @@ public final class EphemeralReplication implements AutoCloseable {
     private void compareDigests(NodeId from, Digest mine, Report theirs) {
         ReplicationPeer peer = peers.get(from);
         applyReport(peer, theirs);
+        peer.recordComparison(mine, theirs.digest());
         NodeIncarnation incarnation = theirs.incarnation();
         if (mine.versions().upTo(incarnation) < theirs.digest().versions().upTo(incarnation)) {
             fetch(peer);

@@ -64,6 +64,9 @@ final class ReplicationPeer {
     private boolean differed;
     private int unequal;
 
+    /** Whether the peer has started a comparison since the last round, and the data was equal. */
+    private boolean hasConfirmed;
+
     ReplicationPeer(NodeId id, long nowMillis) {
         this.id = id;
         this.heardMillis = nowMillis;
@@ -207,6 +210,22 @@ final class ReplicationPeer {
             return true;
         }
         return false;
+    }
+
+    /** Records the result of a comparison that the peer has started. */
+    void recordComparison(Digest mine, Digest theirs) {
+        hasConfirmed =
+                mine.hash() == theirs.hash() && mine.versions().hasSameWrites(theirs.versions());
+    }
+
+    /**
+     * Returns whether the peer's own comparison has replaced this round. Call this once in each
+     * round.
+     */
+    boolean takeConfirmation() {
+        boolean isConfirmed = hasConfirmed && compared && unequal == 0;
+        hasConfirmed = false;
+        return isConfirmed;
     }
 
     private void clearDifferences() {

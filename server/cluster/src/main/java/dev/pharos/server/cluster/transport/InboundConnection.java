@@ -281,7 +281,9 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         } else if (quietNanos > silence.multipliedBy(TIMEOUT_FACTOR).toNanos()) {
             var _ = channel.close();
         } else {
-            peerContext.runtime().after(silence, channel.eventLoop(), this::check);
+            var _ =
+                    BusyTime.atNextMultiple(
+                            channel, peerContext.settings().checkNanos(), this::check);
         }
     }
 

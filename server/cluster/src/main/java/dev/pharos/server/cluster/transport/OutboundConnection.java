@@ -41,7 +41,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         this.channel = channel;
         this.pending = new PendingCalls(peerContext.runtime());
         this.nonce = peerContext.secret().nonce();
-        this.checkNanos = peerContext.settings().pingInterval().toNanos() / 2;
+        this.checkNanos = peerContext.settings().checkNanos();
     }
 
     void send(PeerNetwork.Topic topic, byte[] message) {

@@ -25,6 +25,11 @@ public record PeerSettings(
         Duration timeout,
         Optional<TlsPort> tls) {
 
+    /** Returns the interval at which a connection checks its timeouts. */
+    long checkNanos() {
+        return pingInterval.toNanos() / 2;
+    }
+
     @Override
     public String toString() {
         return "peers at " + bind + (secret.isPresent() ? " with a secret" : " without a secret");
