@@ -138,6 +138,20 @@ final class EphemeralSnapshotsTest {
     }
 
     @Test
+    void writesStartASnapshotOnlyWhenTheJournalIsOld() throws IOException {
+        EphemeralSnapshots.start(runtime, file, half);
+        half.change(1);
+        runtime.pass(Duration.ofSeconds(30));
+
+        half.write(EphemeralSnapshotFileTest.ONE);
+        runtime.pass(Duration.ofSeconds(30));
+        assertThat(half.pictures).hasValue(1);
+
+        half.write(EphemeralSnapshotFileTest.OTHER);
+        assertThat(half.pictures).hasValue(2);
+    }
+
+    @Test
     void savesTheLastChangesOnCloseAndNoneAfterwards() throws IOException {
         EphemeralSnapshots snapshots = EphemeralSnapshots.start(runtime, file, half);
         half.change(1);
