@@ -12,8 +12,8 @@ import java.util.TreeSet;
  *
  * @param state the registrations, and the ids of the writes that this node has seen. A cluster
  *     needs the ids to merge the states of its nodes. A standalone node has no write ids.
- * @param refMillis a time in milliseconds since 1970. No instance list was sent to a client with a
- *     later timestamp ({@code lastRefTime}).
+ * @param refMillis a time in milliseconds since 1970. Before the snapshot, no instance list was
+ *     sent to a client with a later timestamp ({@code lastRefTime}).
  */
 public record EphemeralSnapshot(ReplicaState state, long refMillis) {
     /** Snapshot of a node without registrations. */

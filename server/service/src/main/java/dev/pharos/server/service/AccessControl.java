@@ -155,8 +155,8 @@ public final class AccessControl {
     }
 
     /**
-     * Returns whether every check of this caller succeeds and records nothing. Frequent requests
-     * then need not name their resource.
+     * Returns whether every check of this caller succeeds and records nothing. The check can then
+     * skip allocating a {@link Resource}.
      */
     public boolean isUnrestricted(Caller caller) {
         return !(caller.principal() instanceof Principal.Observed) && isAdmin(caller);

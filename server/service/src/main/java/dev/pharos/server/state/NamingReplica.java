@@ -68,8 +68,8 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     private final List<Delta> received = new ArrayList<>();
 
     /**
-     * Whether the current batch has merged a state or a new set of live nodes. No write describes
-     * such a change.
+     * Whether the current batch has made a change that {@link #received} does not describe, such as
+     * a merge.
      */
     private boolean hasMerged;
 
@@ -211,6 +211,7 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
                     if (isComplete) {
                         received.addAll(others);
                     }
+                    hasMerged |= !isComplete;
                     return isComplete;
                 });
     }

@@ -53,8 +53,8 @@ public interface NodeRuntime {
 
     /**
      * Works like {@link #after}, but may move the time by up to 125 ms, so that several tasks share
-     * one wake-up. This applies only if the delay is a multiple of 250 ms. Tasks for {@link #tasks}
-     * may then share one thread, and they may still block.
+     * one wake-up. This applies only if the delay is a multiple of 250 ms. If the executor is
+     * {@link #tasks}, the task may run on a shared thread. The task is still allowed to block.
      */
     default void afterAbout(Duration delay, Executor executor, Runnable task) {
         after(delay, executor, task);

@@ -40,8 +40,8 @@ public final class GrpcConnection implements ClientConnection {
     static final int BYTES = 8 << 10;
 
     /**
-     * A longer timer ends at the next multiple of this time, so that the timers of all connections
-     * share their wake-ups.
+     * A timer that is longer than this time is rounded up to a multiple of this time, so that the
+     * timers of all connections share their wake-ups.
      */
     private static final long TIMER_GRID_NANOS = Duration.ofMillis(250).toNanos();
 

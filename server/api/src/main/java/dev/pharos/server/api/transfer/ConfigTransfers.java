@@ -79,7 +79,8 @@ public final class ConfigTransfers {
                 ids.isEmpty()
                         ? configs.search(caller, search, all).items()
                         : findAll(caller, ids, namespaceOfIds);
-        // A search never fails on a missing permission. An import refuses an incomplete skill.
+        // An export by search omits the parts that the caller may not read. That is safe,
+        // because an import refuses an incomplete skill.
         Stream<Configuration> lacking =
                 ids.isEmpty()
                         ? configs.internal().lacking(selected).stream()

@@ -109,7 +109,8 @@ final class DemoKeys {
         relays.forEach(Relay::cut);
         line.tell(
                 new Phrase(
-                        "The shop is cut off from the registry. It calls the instances that it knows."));
+                        "The shop is cut off from the registry. It calls the"
+                                + " instances that it knows."));
     }
 
     private void repair() throws IOException, InterruptedException {

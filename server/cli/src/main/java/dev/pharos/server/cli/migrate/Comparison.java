@@ -29,6 +29,12 @@ public final class Comparison {
     private final RemoteConfigs here;
     private final SortedSet<Difference> differences = new ConcurrentSkipListSet<>();
 
+    private static final Phrase ADAPTED =
+            new Phrase(
+                    "these copies differ only in their scope or namespace, because an import"
+                            + " makes a public skill private: {files}");
+
+    private final Set<String> adapted = new ConcurrentSkipListSet<>();
     private volatile Phrase grayFailure = Phrase.EMPTY;
 
     public Comparison(RemoteReader there, NodeClient here) throws IOException {
@@ -84,6 +90,7 @@ public final class Comparison {
                                         + " {differences} {differences:difference|differences}")
                         .with("configurations", compared)
                         .with("differences", differences.size()));
+        format.noteSome(ADAPTED, List.copyOf(adapted));
         if (!grayFailure.isEmpty()) {
             format.note(ConfigImporter.GRAYS_HIDDEN.with("reason", grayFailure));
         }
@@ -111,6 +118,8 @@ public final class Comparison {
         }
         if (!both.hasSameContent() && !isAdaptedCopy(both)) {
             add(key, Part.CONTENT, other, own);
+        } else if (!both.hasSameContent()) {
+            adapted.add(key.toString());
         } else if (own.equals(other)) {
             compareServed(both, own);
         }

@@ -249,6 +249,9 @@ public final class EphemeralSnapshots implements AutoCloseable {
             journal.deleteUpTo(last);
             if (failing) {
                 LOG.info("the snapshot of instances can be written again");
+                // The journal may have gaps, so another snapshot must replace it.
+                changed.set(true);
+                isSnapshotDue = true;
             }
             failing = false;
         } catch (IOException | CompletionException e) {

@@ -218,10 +218,7 @@ final class ReplicationPeer {
                 mine.hash() == theirs.hash() && mine.versions().hasSameWrites(theirs.versions());
     }
 
-    /**
-     * Returns whether the peer's own comparison has replaced this round. Call this once in each
-     * round.
-     */
+    /** Returns whether the peer's last comparison has found equal data, and clears that result. */
     boolean takeConfirmation() {
         boolean isConfirmed = hasConfirmed && compared && unequal == 0;
         hasConfirmed = false;

@@ -66,8 +66,8 @@ public record AssetLayout(AssetFormat format) implements Layout {
     }
 
     /**
-     * Checks only a SKILL.md that Pharos has written, because every upload needs front matter.
-     * Ignores zero bytes, so that UTF-16 works too.
+     * Returns whether a SKILL.md that Pharos has written has lost its front matter. Ignores zero
+     * bytes, so that UTF-16 works too.
      */
     private static boolean hasLostFrontMatter(ConfigKey key, Version version) {
         return key.dataId().equals(SkillFiles.MAIN)
@@ -146,7 +146,7 @@ public record AssetLayout(AssetFormat format) implements Layout {
         settings.put("scope", asset.details().scope().name());
         settings.put("enabled", String.valueOf(asset.details().enable()));
         settings.put("tags", asset.details().bizTags());
-        // A description may be long or secret, so only its hash is shown.
+        // A description may be long, so the audit trail shows only its hash.
         settings.put(
                 "description", "#" + Integer.toHexString(asset.details().description().hashCode()));
         asset.labels().forEach((label, number) -> settings.put("label:" + label, number));

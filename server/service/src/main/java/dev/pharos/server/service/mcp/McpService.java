@@ -225,7 +225,12 @@ public final class McpService {
         Optional<String> damaged =
                 store.damagedId(caller, namespace, reference.id().or(reference::name).orElse(""));
         if (damaged.isPresent()) {
-            return store.storedVersions(caller, namespace, damaged.get()).toList();
+            List<VersionKey> stored =
+                    store.storedVersions(caller, namespace, damaged.get()).toList();
+            // The key of any version lets the writer find the list.
+            return stored.isEmpty()
+                    ? List.of(new VersionKey(namespace, damaged.get(), "0"))
+                    : stored;
         }
         McpServer server = require(caller, reference);
         return Stream.concat(

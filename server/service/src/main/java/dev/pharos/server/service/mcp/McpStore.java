@@ -86,8 +86,16 @@ record McpStore(VersionStore store, McpFormat format) {
     /** Returns the versions that have a description, even if the list of versions lacks them. */
     Stream<VersionKey> storedVersions(Caller caller, Namespace namespace, String id) {
         return store.readAll(caller, namespace, DESCRIPTIONS).stream()
-                .flatMap(one -> between(id + "-", one, DESCRIPTION_END))
+                .flatMap(
+                        one ->
+                                between(id + "-", one, DESCRIPTION_END)
+                                        .filter(number -> hasNumber(one, number)))
                 .map(number -> new VersionKey(namespace, id, number));
+    }
+
+    /** Rules out the description of another server whose id begins with the same text. */
+    private boolean hasNumber(Document description, String number) {
+        return specification(description).map(one -> one.number().equals(number)).orElse(true);
     }
 
     private static Stream<String> between(String start, Document document, String end) {
