@@ -217,10 +217,8 @@ public final class ProposalQueue {
 
     /** Works like {@link #run}, and also ends overdue waits and sends rejected entries again. */
     public void check() {
-        if (!isIdle()) {
-            isCheckDue.set(true);
-            run();
-        }
+        isCheckDue.set(true);
+        run();
     }
 
     private void sendOrRefuse() {
