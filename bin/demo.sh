@@ -279,10 +279,10 @@ Try this in a second terminal:
   {port}/bin/pharos status
 
 The instance hello sends no heartbeats, so it expires soon. A change request waits for your review.
-Watch the console's pages Services and Cluster. If its node is dead, use the port of another node.
+Watch the console's pages Services and Cluster. If the console stops answering, use another node's port.
 
 The eight clients of a small shop call each other. Press a key in this terminal:
-  k   kill the leader; after a second k, the last node stays a candidate and says why
+  k   kill the leader; if you press k again, the last node stays a candidate and says why
   c   cut the shop off from the registry
   r   repair everything
 Ctrl-C ends the demo, and deletes its folder.

@@ -121,13 +121,19 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
             all = List.copyOf(received);
             received.clear();
         }
-        if (!all.isEmpty()) {
+        if (!all.isEmpty() && (hasChanges || !all.stream().allMatch(NamingReplica::isOverHttp))) {
             changeListener.accept(all);
         }
         if (hasChanges && (all.isEmpty() || hasMerged)) {
             changeListener.accept(List.of());
         }
         hasMerged = false;
+    }
+
+    /** A registration over HTTP that changes no service is only a heartbeat, so it is not saved. */
+    private static boolean isOverHttp(Delta write) {
+        return write instanceof Delta.Put put
+                && put.entry().value().registration().sendsHeartbeats();
     }
 
     /**
