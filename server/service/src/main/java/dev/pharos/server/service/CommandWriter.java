@@ -48,7 +48,10 @@ public record CommandWriter(CommandLog log, AccessControl access, DecisionLog de
                 needsQuorumCheck
                         ? access.audit().ready(caller.deadline()).thenCompose(_ -> appending.get())
                         : appending.get();
-        return switch (declared.audit()) {
+        // A change of an MCP server also changes the service of its endpoints. The history of its
+        // configurations already gives the one audit entry for that action.
+        boolean isSideEffect = declared.audit() == Audit.TRAIL && caller.usesAiApi();
+        return switch (isSideEffect ? Audit.LOG_FILE : declared.audit()) {
             case HISTORY -> decisions.logRefusal(caller, line, done);
             case LOG_FILE -> decisions.logOutcome(caller, line, done);
             case TRAIL ->

@@ -312,6 +312,23 @@ final class McpEndpointsTest {
         assertThat(node.answer("GET", "/v3/admin/cs/config/list", "")).contains("\"totalCount\":0");
     }
 
+    @Test
+    void eachActionOnAServerWithAFixedAddressGivesOneAuditEntry() {
+        String endpoint = "{'type':'DIRECT','data':{'address':'127.0.0.1','port':%d}}";
+        String first = parameter("endpointSpecification", endpoint.formatted(7001));
+        String second = parameter("endpointSpecification", endpoint.formatted(7002));
+
+        node.answer("POST", API, server("mcp-sse", "1") + first);
+        node.answer("PUT", API, server("mcp-sse", "1") + second);
+        node.answer("DELETE", API + "?mcpName=weather", "");
+
+        assertThat(node.answer("GET", "/v3/console/ops/audit", ""))
+                .containsOnlyOnce("MCP server weather: create")
+                .containsOnlyOnce("MCP server weather: change")
+                .containsOnlyOnce("MCP server weather: remove")
+                .doesNotContain("mcp-endpoints");
+    }
+
     private String copyToTest(String way, String id) throws Exception {
         String configs = "/v3/admin/cs/config";
         node.answer("POST", "/v3/admin/core/namespace", "namespaceId=test&namespaceName=test");
