@@ -67,7 +67,9 @@ public record Keycloak(Process process, String issuer) implements AutoCloseable 
                         builder.redirectErrorStream(true).redirectOutput(log.toFile()).start(),
                         "http://127.0.0.1:" + port + "/realms/company");
         try {
+            // Keycloak builds itself at its first start, which takes longer than the default wait.
             await("Keycloak, see " + log)
+                    .atMost(Duration.ofMinutes(5))
                     .ignoreExceptions()
                     .failFast(() -> !keycloak.process.isAlive())
                     .pollInterval(Duration.ofSeconds(1))
