@@ -46,8 +46,8 @@
         <commons-io.version>2.22.0</commons-io.version>
         <jackson.version>2.23.1</jackson.version>
         <ldapsdk.version>7.0.7</ldapsdk.version>
-        <nimbus-oidc.version>11.39</nimbus-oidc.version>
-        <nimbus-jwt.version>10.10</nimbus-jwt.version>
+        <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
+        <nimbus-jwt.version>10.11.1</nimbus-jwt.version>
         <asm.version>9.7.1</asm.version>
         <java-diff-utils.version>4.18</java-diff-utils.version>
         <jctools.version>4.0.7</jctools.version>
@@ -75,7 +75,7 @@
         <!-- Version that the Raft library uses; for tests that compare its log with ours. -->
         <rocksdb.version>8.8.1</rocksdb.version>
 
-        <checkstyle.version>14.5.0</checkstyle.version>
+        <checkstyle.version>14.6.0</checkstyle.version>
         <errorprone.version>2.50.0</errorprone.version>
         <nullaway.version>0.13.8</nullaway.version>
         <google-java-format.version>1.35.0</google-java-format.version>
