@@ -119,9 +119,7 @@ public final class OutageBenchmark {
     }
 
     private void pause(long[] pids) throws InterruptedException {
-        for (long pid : pids) {
-            Signals.send("-STOP", pid);
-        }
+        Signals.freeze(pids);
         TimeUnit.SECONDS.sleep(faultSeconds);
         for (long pid : pids) {
             Signals.send("-CONT", pid);

@@ -124,7 +124,7 @@ public final class NginxProxy implements AutoCloseable {
 
     /** Suspends the proxy. Its connections stay open, but it forwards nothing. */
     public void freeze() {
-        Signals.send("-STOP", process.pid());
+        Signals.freeze(process.pid());
     }
 
     /** Resumes the proxy after {@link #freeze}. */

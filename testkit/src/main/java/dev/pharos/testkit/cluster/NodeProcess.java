@@ -150,7 +150,7 @@ public final class NodeProcess implements TestNode {
      * Suspends it, as {@code SIGSTOP} does: its connections stay open, but it no longer answers.
      */
     public void freeze() {
-        Signals.send("-STOP", pid());
+        Signals.freeze(pid());
     }
 
     /** Resumes it after {@link #freeze}. */

@@ -110,12 +110,12 @@ public final class MariaDb implements DatabaseServer {
 
     @Override
     public void freeze() {
-        signal("-STOP");
+        Signals.freeze(process.pid());
     }
 
     @Override
     public void thaw() {
-        signal("-CONT");
+        Signals.send("-CONT", process.pid());
     }
 
     @Override
@@ -144,10 +144,6 @@ public final class MariaDb implements DatabaseServer {
         run(
                 "DROP DATABASE IF EXISTS %1$s; CREATE DATABASE %1$s CHARACTER SET utf8mb4"
                         .formatted(database));
-    }
-
-    private void signal(String signal) {
-        Signals.send(signal, process.pid());
     }
 
     private Process launch() {

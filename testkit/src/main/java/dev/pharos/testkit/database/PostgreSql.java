@@ -172,32 +172,27 @@ public final class PostgreSql implements DatabaseServer {
     @Override
     public void kill() {
         freeze();
-        signal("-KILL");
+        Signals.trySend("-KILL", pids());
         process.ifPresent(one -> one.onExit().join());
     }
 
     @Override
     public void freeze() {
-        signal("-STOP");
-        signal("-STOP"); // The first signal may have missed a session that had just started.
+        Signals.freeze(pids());
+        Signals.freeze(pids()); // The first signal may have missed a session that had just started.
     }
 
     @Override
     public void thaw() {
-        signal("-CONT");
+        Signals.trySend("-CONT", pids());
     }
 
-    /**
-     * Sends a signal to all processes of the server. A session may end before it gets the signal,
-     * which is no error.
-     */
-    private void signal(String signal) {
-        long[] pids =
-                process.filter(Process::isAlive).stream()
-                        .flatMap(one -> Stream.concat(one.children(), Stream.of(one.toHandle())))
-                        .mapToLong(ProcessHandle::pid)
-                        .toArray();
-        Signals.trySend(signal, pids);
+    /** Returns all processes of the server. The process of a session can end at any time. */
+    private long[] pids() {
+        return process.filter(Process::isAlive).stream()
+                .flatMap(one -> Stream.concat(one.children(), Stream.of(one.toHandle())))
+                .mapToLong(ProcessHandle::pid)
+                .toArray();
     }
 
     @Override
@@ -246,7 +241,7 @@ public final class PostgreSql implements DatabaseServer {
     @Override
     public synchronized void close() {
         thaw();
-        signal("-QUIT");
+        Signals.trySend("-QUIT", pids());
         process.ifPresent(one -> one.onExit().join());
         PostgreSqlPrograms.delete(home);
     }

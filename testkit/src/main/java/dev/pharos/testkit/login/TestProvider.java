@@ -209,6 +209,6 @@ public final class TestProvider implements AutoCloseable {
 
     /** Suspends the provider with SIGSTOP. It then accepts connections, but does not answer. */
     public void freeze() {
-        Signals.send("-STOP", process.pid());
+        Signals.freeze(process.pid());
     }
 }

@@ -162,6 +162,8 @@ final class Slapd implements AutoCloseable {
 
     void freeze() throws IOException {
         run("kill -STOP " + process.pid());
+        // The server still answers until one thread has taken the signal and stopped the others.
+        run("while grep -qs '^State:.[RS]' /proc/" + process.pid() + "/task/*/status; do :; done");
     }
 
     void thaw() throws IOException {
