@@ -5,12 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.EphemeralSnapshot;
+import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.server.fixtures.StageAwait;
 import dev.pharos.server.spi.naming.EphemeralState;
 import java.util.ArrayList;
@@ -73,6 +75,26 @@ final class EphemeralStateContract {
         }
         register(CLIENT, SERVICE, SOME);
         assertThat(received).as("nothing has changed").hasValue(SOME);
+    }
+
+    @Test
+    void reportsTheWritesOfAnotherNodeForTheJournal() throws Exception {
+        NamingReplica writer = state.stateMachines().naming().replica();
+        NamingReplica peer = StateFixture.of(runtime).stateMachines().naming().replica();
+        writer.joinCluster(new NodeIncarnation(new NodeId("a"), 1));
+        peer.joinCluster(new NodeIncarnation(new NodeId("b"), 1));
+        EphemeralSnapshot begin = StageAwait.answer(peer.ephemeralSnapshot());
+        List<Delta> sent = new ArrayList<>();
+        List<List<Delta>> journal = new ArrayList<>();
+        writer.onWrites(sent::addAll);
+        peer.onChange(journal::add);
+
+        register(CLIENT, SERVICE, 80);
+        register(CLIENT, SERVICE, 81);
+        StageAwait.answer(peer.applyInOrder(sent));
+
+        assertThat(journal).as("an empty batch would start a snapshot").containsExactly(sent);
+        assertThat(ports(begin.withWrites(journal.getFirst()))).containsExactly(81);
     }
 
     @Test

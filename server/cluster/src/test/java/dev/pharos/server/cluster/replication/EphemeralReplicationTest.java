@@ -222,12 +222,52 @@ final class EphemeralReplicationTest {
         assertThat(half.settled).isNotEmpty().containsOnly(Set.of(SELF, B, C));
     }
 
+    @Test
+    void leavesTheComparisonToALowerNodeOnlyWhileThatNodeReportsEqualData() {
+        NodeId lower = new NodeId("0");
+        start(lower, C);
+        network.reached.addAll(Set.of(lower, C));
+        receiveReports(SAME);
+
+        network.asked.clear();
+        receiveReports(SAME);
+        assertThat(network.asked).containsExactly(C);
+
+        receiveReports(new Digest(new VersionVector(), 8));
+        assertThat(network.asked).as("with different data").contains(lower);
+
+        receiveReports(SAME);
+        network.asked.clear();
+        runtime.pass(Duration.ofMinutes(1));
+        assertThat(network.asked).as("without reports").contains(lower);
+    }
+
+    /** Lets all reachable peers report a digest twice a second, for a minute. */
+    private void receiveReports(Digest digest) {
+        for (int i = 0; i < 120; i++) {
+            for (NodeId peer : network.reached) {
+                var report =
+                        new ReplicationMessages.Report(
+                                new NodeIncarnation(peer, 1), true, digest, 2, List.of());
+                byte[] message =
+                        ReplicationMessages.Kind.REPORT.message(ReplicationMessages.REPORT, report);
+                var _ = network.handler.answer(peer, message);
+            }
+            runtime.pass(Duration.ofMillis(500));
+        }
+    }
+
     private Presence presence(NodeId node) {
         return requireNonNull(half.now().peers().get(node)).presence();
     }
 
     private void start() {
-        List<Node> nodes = Stream.of(SELF, B, C).map(EphemeralReplicationTest::node).toList();
+        start(B, C);
+    }
+
+    private void start(NodeId peer, NodeId other) {
+        List<Node> nodes =
+                Stream.of(SELF, peer, other).map(EphemeralReplicationTest::node).toList();
         Cluster cluster = new Cluster(SELF, false, Optional.of("red"), nodes, Optional.empty());
         var _ =
                 EphemeralReplication.start(
@@ -256,12 +296,16 @@ final class EphemeralReplicationTest {
     /** Peers that hold the same as this node, as long as they are reachable. */
     private static final class Link implements PeerNetwork {
         final Set<NodeId> reached = new TreeSet<>();
+        final Set<NodeId> asked = new TreeSet<>();
         List<ReplicationMessages.HeardNode> heardNodes = List.of();
+        MessageHandler handler;
         boolean givesState;
         boolean reachesBack = true;
 
         @Override
-        public void handle(Topic topic, MessageHandler handler) {}
+        public void handle(Topic topic, MessageHandler added) {
+            handler = added;
+        }
 
         @Override
         public boolean reaches(NodeId peer) {
@@ -282,6 +326,7 @@ final class EphemeralReplicationTest {
                                 ReplicationMessages.PIECE.encode(NOTHING))
                         : CompletableFuture.failedStage(new IllegalStateException("away"));
             }
+            asked.add(peer);
             ReplicationMessages.Report report =
                     new ReplicationMessages.Report(
                             new NodeIncarnation(peer, 1), reachesBack, SAME, 2, heardNodes);
