@@ -112,15 +112,16 @@ final class LoginClientIT {
                 fixture.clientWithAccount(release, release + "-guest", "guest", PASSWORD)) {
             DriverMessage registered =
                     client.attempt("register", ClientScenario.instance("guests", "20.18.7.2"));
-            if (release
-                    != ClientRelease.GO_2_3) { // returns false, which its driver does not pass on
-                assertThat(registered.need("ok")).isEqualTo("false");
-            }
+            assertRefused(registered);
             DriverMessage published =
                     client.attempt("publish", "dataId", "guests", "content", "x", "type", "text");
-            assertThat(List.of(published.need("ok"), published.find("done").orElse("false")))
-                    .contains("false");
+            assertRefused(published);
         }
+    }
+
+    /** Some clients throw an exception, and other clients return false. */
+    private static void assertRefused(DriverMessage reply) {
+        assertThat(List.of(reply.need("ok"), reply.find("done").orElse("true"))).contains("false");
     }
 
     /** Source: the two requests of APISIX's {@code apisix/discovery/nacos}. */
