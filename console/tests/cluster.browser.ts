@@ -102,7 +102,7 @@ test('the page of another node shows the new leader, and then the lost majority'
   await banner.getByText('3 个节点中 1 个可达，至少需要 2 个').waitFor();
   await expect.poll(() => banner.innerText(), WAIT).not.toMatch(/\b(?!Leader)[a-z]{3}/i);
   await page.getByRole('link', { name: /集群$/ }).click();
-  await page.locator('.findings').getByText('3 个节点中 2 个无法连接').waitFor();
+  await page.locator('.findings').getByText('3 个节点中 2 个不可达').waitFor();
   await screenshot(page, 'no-majority-zh');
   await expect.poll(() => prose(page.locator('main')), WAIT).not.toMatch(ENGLISH_SENTENCE);
 
