@@ -9,6 +9,7 @@ import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.machine.JvmFlags;
 import dev.pharos.testkit.machine.Tools;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,9 +100,8 @@ final class DemoTest {
                     .contains("accessToken");
 
             Path scratch = Path.of(toTry.group(1));
-            String token =
-                    DataFolder.operatorToken(scratch.resolve(port + 2 + "/data")).orElseThrow();
-            await().ignoreExceptions().untilAsserted(() -> expectShop(last, token));
+            Path data = scratch.resolve(port + 2 + "/data");
+            await().ignoreExceptions().untilAsserted(() -> expectShop(last, data));
             if (flags.length > 0) {
                 assertThat(query(shown, "SELECT data_id FROM config_info")).contains("orders.yaml");
             } else {
@@ -129,7 +129,7 @@ final class DemoTest {
                     .until(
                             () -> last.send("GET", "/actuator/health/durable").statusCode(),
                             seen -> seen == 200);
-            await().ignoreExceptions().untilAsserted(() -> expectShop(last, token));
+            await().ignoreExceptions().untilAsserted(() -> expectShop(last, data));
 
             assertThat(last.read("demo", "hello")).contains("world");
             assertThat(demo.isAlive()).as("the demo outlives its input").isTrue();
@@ -174,7 +174,9 @@ final class DemoTest {
         return Programs.output(Map.of(), "sh", "-c", "echo '" + sql + "' | " + client.group(1));
     }
 
-    private static void expectShop(Curl node, String token) {
+    private static void expectShop(Curl node, Path data) throws IOException {
+        // Each start of the node creates a new token.
+        String token = DataFolder.operatorToken(data).orElseThrow();
         assertThat(node.healthyInstances("orders").split("\"port\":", -1)).hasSize(3);
         assertThat(node.read("DEFAULT_GROUP", "orders.yaml")).contains("timeout: 5s");
         BiFunction<String, String, String> ask =
