@@ -75,7 +75,7 @@
         <!-- Version that the Raft library uses; for tests that compare its log with ours. -->
         <rocksdb.version>8.8.1</rocksdb.version>
 
-        <checkstyle.version>14.6.0</checkstyle.version>
+        <checkstyle.version>14.5.0</checkstyle.version>
         <errorprone.version>2.50.0</errorprone.version>
         <nullaway.version>0.13.8</nullaway.version>
         <google-java-format.version>1.35.0</google-java-format.version>
