@@ -33,6 +33,7 @@ public final class Signals {
      * thread waits for a core, the process still answers requests. On other systems, this method
      * only sends the signal.
      */
+    @SuppressWarnings("checkstyle:sleep") // Java gets no event when a process stops.
     public static void freeze(long... pids) {
         trySend("-STOP", pids);
         long endNanos = System.nanoTime() + STOP_MAX.toNanos();
