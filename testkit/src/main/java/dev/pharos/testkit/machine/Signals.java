@@ -32,10 +32,16 @@ public final class Signals {
      * <p>Linux hands the signal to one thread, which then stops the other threads. While that
      * thread waits for a core, the process still answers requests. On other systems, this method
      * only sends the signal.
+     *
+     * @throws IllegalStateException if none of the processes exists. Single processes may be
+     *     missing, because the sessions of a database can end at any time.
      */
     @SuppressWarnings("checkstyle:sleep") // Java gets no event when a process stops.
     public static void freeze(long... pids) {
-        trySend("-STOP", pids);
+        if (!trySend("-STOP", pids)
+                && Arrays.stream(pids).allMatch(pid -> ProcessHandle.of(pid).isEmpty())) {
+            throw new IllegalStateException("no process to suspend: " + Arrays.toString(pids));
+        }
         long endNanos = System.nanoTime() + STOP_MAX.toNanos();
         for (long pid : pids) {
             while (hasActiveThread(pid)) {

@@ -163,7 +163,8 @@ final class Slapd implements AutoCloseable {
     void freeze() throws IOException {
         run("kill -STOP " + process.pid());
         // The server still answers until one thread has taken the signal and stopped the others.
-        run("while grep -qs '^State:.[RS]' /proc/" + process.pid() + "/task/*/status; do :; done");
+        String allStopped = "! grep -s '^State:.[RS]' /proc/" + process.pid() + "/task/*/status";
+        await().ignoreException(IOException.class).untilAsserted(() -> run(allStopped));
     }
 
     void thaw() throws IOException {
