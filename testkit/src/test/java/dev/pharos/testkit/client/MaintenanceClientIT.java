@@ -14,6 +14,7 @@ import dev.pharos.testkit.cluster.ServerBuild;
 import dev.pharos.testkit.compatibility.EarlierRelease;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -36,6 +37,9 @@ final class MaintenanceClientIT {
 
     /** Rounds that last longer than the instances of a moving client are kept. */
     private static final int ROUNDS_AFTER_A_MOVE = 44;
+
+    /** Longer than the instances of a moving Python client are kept. */
+    private static final Duration PYTHON_MOVE = Duration.ofSeconds(42);
 
     @Test
     void restartsTheLeaderBehindNginx() throws IOException {
@@ -100,6 +104,39 @@ final class MaintenanceClientIT {
                         assertThat(connections(upgraded)).isEmpty();
                         clients.getFirst().awaitRounds(ROUNDS_AFTER_A_MOVE);
                     });
+        }
+    }
+
+    /** The Python SDK registers again only every 30 seconds, counted from its start. */
+    @Test
+    void keepsAPythonProviderUntilItRegistersAgain() throws IOException {
+        ClientRelease python = ClientRelease.PYTHON_3_2;
+        assumeThat(python.missing()).isEmpty();
+        Path folder = FOLDER.resolve("python");
+        try (NodeCluster cluster = NodeCluster.start(folder, 3)) {
+            NodeProcess first = cluster.nodes().getFirst();
+            NodeProcess last = cluster.nodes().getLast();
+            String servers = first.address() + "," + last.address();
+            ClientProcess provider =
+                    ClientProcess.start(python, ClientWorkspace.at(servers, folder, "provider"));
+            try {
+                provider.call("open", "what", "naming");
+                // The nodes may not probe this address.
+                provider.call("register", "service", "slow", "ip", "20.18.7.1", "port", "8080");
+                Curl watcher = cluster.nodes().get(1).curl();
+                await().untilAsserted(
+                                () -> assertThat(watcher.instances("slow")).contains("20.18.7.1"));
+                NodeProcess home = connections(first).isEmpty() ? last : first;
+
+                assertThat(pharos(home, "drain").status()).isZero();
+
+                assertThat(connections(home)).isEmpty();
+                await().during(PYTHON_MOVE)
+                        .failFast(() -> assertThat(watcher.instances("slow")).contains("20.18.7.1"))
+                        .until(() -> true);
+            } finally {
+                provider.kill();
+            }
         }
     }
 

@@ -4,6 +4,7 @@ package dev.pharos.core.contact;
  * The evidence about one lost client of one service.
  *
  * @param dueMillis the result of {@link RetentionRule#dueMillis}
+ * @param redoDelayMillis how much later than other clients this client may register again
  * @param partition the partition behind which the client may still be alive
  * @param extent how many providers were lost together with this client
  * @param confirmed the number of the service's callable instances that are not affected by a loss
@@ -12,6 +13,7 @@ package dev.pharos.core.contact;
 public record Evidence(
         LossCause cause,
         long dueMillis,
+        long redoDelayMillis,
         Partition partition,
         Extent extent,
         int confirmed,

@@ -54,7 +54,7 @@ public record RetentionRule(long maxMillis) {
 
     /** Returns whether the port of the instance should be probed. */
     public boolean needsProbe(Evidence evidence, long nowMillis) {
-        return suspectsFault(evidence)
+        return (suspectsFault(evidence) || awaitsRedo(evidence, nowMillis))
                 && (nowMillis >= evidence.dueMillis()
                         || evidence.cause() == LossCause.CONNECTION_BROKE);
     }
@@ -68,6 +68,9 @@ public record RetentionRule(long maxMillis) {
             return evidence.cause() == LossCause.CONNECTION_BROKE
                     ? Verdict.UNDECIDED
                     : Verdict.NOT_DUE;
+        }
+        if (awaitsRedo(evidence, nowMillis)) {
+            return Verdict.NOT_DUE;
         }
         if (!suspectsFault(evidence)) {
             return Verdict.LOST_ALONE;
@@ -84,6 +87,15 @@ public record RetentionRule(long maxMillis) {
         return evidence.extent() == Extent.GROWING && overdueMillis < GROWING_MILLIS
                 ? Verdict.UNDECIDED
                 : Verdict.ENOUGH_CONFIRMED;
+    }
+
+    /** Returns whether the client may have a new connection on which it has not registered yet. */
+    private boolean awaitsRedo(Evidence evidence, long nowMillis) {
+        boolean isReturning =
+                evidence.cause() == LossCause.RECONNECTING || evidence.cause() == LossCause.MOVING;
+        return isReturning
+                && nowMillis - evidence.dueMillis()
+                        < Math.min(evidence.redoDelayMillis(), maxMillis);
     }
 
     /** Returns whether a fault of a node, a proxy or the network could explain the loss. */

@@ -33,6 +33,9 @@ final class ClientContact {
     /** The time when the client reconnected and registered these instances again. */
     long reconnectedMillis = NEVER;
 
+    /** See {@link EphemeralCommand.Disconnect#redoDelayMillis}. */
+    long redoDelayMillis;
+
     /** How the client has lost its connection or its node, or null if it has lost neither. */
     @Nullable Loss loss;
 

@@ -95,18 +95,33 @@ public sealed interface EphemeralCommand {
      *
      * @param after the last service that the previous step handled, or empty for the first step
      * @param max the maximum number of services in this step
+     * @param redoDelayMillis how much later than other clients this client may register again after
+     *     it has reconnected
      */
     record Disconnect(
-            ClientId client, Optional<ServiceName> after, int max, ConnectionEnd end, long atMillis)
+            ClientId client,
+            Optional<ServiceName> after,
+            int max,
+            ConnectionEnd end,
+            long redoDelayMillis,
+            long atMillis)
             implements EphemeralCommand {
         /** Creates a command for an orderly close, which handles all services in one step. */
         public Disconnect(ClientId client, long atMillis) {
             this(client, ConnectionEnd.ORDERLY, atMillis);
         }
 
-        /** Creates a command that handles all services of the client in one step. */
+        /**
+         * Creates a command for a client without a redo delay, which handles all services in one
+         * step.
+         */
         public Disconnect(ClientId client, ConnectionEnd end, long atMillis) {
-            this(client, Optional.empty(), Integer.MAX_VALUE, end, atMillis);
+            this(client, end, 0, atMillis);
+        }
+
+        /** Creates a command that handles all services of the client in one step. */
+        public Disconnect(ClientId client, ConnectionEnd end, long redoDelayMillis, long atMillis) {
+            this(client, Optional.empty(), Integer.MAX_VALUE, end, redoDelayMillis, atMillis);
         }
     }
 

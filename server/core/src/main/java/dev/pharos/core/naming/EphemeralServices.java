@@ -554,6 +554,7 @@ public final class EphemeralServices {
         if (cause.isEmpty() || registration.sendsHeartbeats) {
             withdraw(client, name, false);
         } else {
+            registration.contact.redoDelayMillis = disconnect.redoDelayMillis();
             setLoss(
                     service(name),
                     client,
@@ -566,7 +567,8 @@ public final class EphemeralServices {
     private Optional<LossCause> causeOf(Disconnect disconnect, ClientContact contact) {
         // After a failure, a Nacos 2.x client may connect twice and close its first connection.
         boolean hasJustReturned =
-                disconnect.atMillis() - contact.reconnectedMillis < RetentionRule.RECONNECT_MILLIS;
+                disconnect.atMillis() - contact.reconnectedMillis
+                        < RetentionRule.RECONNECT_MILLIS + disconnect.redoDelayMillis();
         if (hasJustReturned && disconnect.end() != ConnectionEnd.MOVED) {
             return Optional.of(LossCause.RECONNECTING);
         }

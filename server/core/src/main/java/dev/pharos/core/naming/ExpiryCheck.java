@@ -248,6 +248,7 @@ public final class ExpiryCheck {
                         one.loss().cause(),
                         rule.dueMillis(
                                 one.loss(), deadlineMillis(one), ephemeral.restartGraceEndMillis()),
+                        contact.redoDelayMillis,
                         partitions.explaining(one.loss(), nowMillis),
                         census.extent(one.client(), affected, counts::fleet, nowMillis),
                         service.confirmed(),

@@ -232,6 +232,46 @@ final class ExpiryCheckTest {
         assertThat(callableAfter(0)).isEmpty();
     }
 
+    @Test
+    void keepsAMovingClientForItsRedoDelay() {
+        connect(ORDERS, "ab");
+        closeSlowClient(ConnectionEnd.MOVED, "a");
+        assertThat(callableAfter(39_900)).isEqualTo("ab");
+        assertThat(state.expiry().unconfirmed(now)).isEmpty();
+        assertThat(callableAfter(100)).isEqualTo("b");
+    }
+
+    @Test
+    void keepsASlowClientThatReconnectsASecondTime() {
+        connect(ORDERS, "ab");
+        closeSlowClient(ConnectionEnd.REPLACED, "a");
+        assertThat(callableAfter(30_000)).isEqualTo("ab");
+        register(ORDERS, ClientId.connection("second"), "a");
+        assertThat(callableAfter(8_000)).isEqualTo("ab");
+        closeSlowClient(ConnectionEnd.ORDERLY, "second");
+        assertThat(callableAfter(30_000)).isEqualTo("ab");
+    }
+
+    @Test
+    void endsTheRedoDelayIfThePortRefuses() {
+        ports = PortState.REFUSES;
+        connect(ORDERS, "ab");
+        closeSlowClient(ConnectionEnd.MOVED, "a");
+        assertThat(callableAfter(9_900)).isEqualTo("ab");
+        assertThat(callableAfter(300)).isEqualTo("b");
+    }
+
+    @Test
+    void givesNoRedoDelayToAClientThatHasCrashed() {
+        connect(ORDERS, "ab");
+        closeSlowClient(BROKEN, "a");
+        assertThat(callableAfter(500)).isEqualTo("b");
+    }
+
+    private void closeSlowClient(ConnectionEnd end, String connection) {
+        state.apply(new Disconnect(ClientId.connection(connection), end, 30_000, now));
+    }
+
     private void connect(ServiceName service, String providers) {
         for (String ip : providers.split("")) {
             register(service, ClientId.connection(ip), ip);

@@ -163,7 +163,12 @@ public final class NamingStateMachine implements InstanceRecords {
             EphemeralCommand.Disconnect gone, Optional<ServiceName> after) {
         var part =
                 new EphemeralCommand.Disconnect(
-                        gone.client(), after, PART_MAX, gone.end(), gone.atMillis());
+                        gone.client(),
+                        after,
+                        PART_MAX,
+                        gone.end(),
+                        gone.redoDelayMillis(),
+                        gone.atMillis());
         return queue.post(
                         () -> {
                             Optional<ServiceName> last = state.lastServiceOf(part);

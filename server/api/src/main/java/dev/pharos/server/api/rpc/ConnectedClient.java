@@ -53,6 +53,11 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      */
     private static final Duration CONFIG_PAUSE = Duration.ofMillis(100);
 
+    /**
+     * The Python SDK 3.2 repeats its registrations at this interval, and not when it reconnects.
+     */
+    private static final Duration PYTHON_REDO_INTERVAL = Duration.ofSeconds(30);
+
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final GrpcConnection connection;
@@ -150,6 +155,14 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      */
     void setHasInstances() {
         hasInstances = true;
+    }
+
+    /**
+     * Returns how much later than other clients this client may register again after a reconnect.
+     */
+    Duration redoDelay() {
+        boolean isPython = connection.setup().clientVersion().startsWith("Nacos-Python-Client");
+        return isPython ? PYTHON_REDO_INTERVAL : Duration.ZERO;
     }
 
     @Override

@@ -316,7 +316,7 @@ public final class RpcDispatcher implements PayloadHandler, SilentConnections {
         if (client != null) {
             redirects.disconnected(client);
             locks.disconnect(client);
-            services.instances().disconnect(client.id(), connection.end());
+            services.instances().disconnect(client.id(), connection.end(), client.redoDelay());
             services.subscriptions().removeChannel(client);
         }
     }

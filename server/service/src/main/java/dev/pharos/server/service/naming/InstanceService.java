@@ -392,18 +392,27 @@ public final class InstanceService {
         ignoresDisconnects = true;
     }
 
+    /** Reports a closed connection whose client has no redo delay. */
+    public void disconnect(ClientId connection, ConnectionEnd end) {
+        disconnect(connection, end, Duration.ZERO);
+    }
+
     /**
      * Reports a closed connection to the state machine. Retries until that succeeds, because no
      * client will send this request again.
+     *
+     * @param redoDelay see {@link Disconnect#redoDelayMillis}
      */
-    public void disconnect(ClientId connection, ConnectionEnd end) {
+    public void disconnect(ClientId connection, ConnectionEnd end, Duration redoDelay) {
         connections.remove(connection);
         if (ignoresDisconnects) {
             return;
         }
-        Runnable retry = () -> disconnect(connection, end);
+        Runnable retry = () -> disconnect(connection, end, redoDelay);
         CompletionStage<Void> done =
-                writer.append(new Disconnect(connection, end, runtime.steadyMillis()));
+                writer.append(
+                        new Disconnect(
+                                connection, end, redoDelay.toMillis(), runtime.steadyMillis()));
         done.exceptionally(
                 _ -> {
                     runtime.after(DISCONNECT_RETRY_DELAY, runtime.tasks(), retry);
