@@ -4,6 +4,7 @@ import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Renew;
 import dev.pharos.core.naming.SilentClient;
 import dev.pharos.core.replication.Delta;
@@ -90,6 +91,9 @@ public final class EphemeralReplication implements AutoCloseable {
     private long comparedMillis;
     private volatile RendezvousHash living;
 
+    /** Completes when this node has the instances of its peers, or has stopped waiting for them. */
+    private final CompletableFuture<Void> filled = new CompletableFuture<>();
+
     private final RepeatingTimer rounds = new RepeatingTimer();
 
     /**
@@ -175,7 +179,6 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     private CompletionStage<Void> begin() {
-        CompletableFuture<Void> filled = new CompletableFuture<>();
         state.onWrites(broadcaster::add);
         state.onSilence(clients -> loop.execute(() -> reportSilence(clients)));
         network.handle(Topic.REPLICATION, this::receive);
@@ -184,7 +187,7 @@ public final class EphemeralReplication implements AutoCloseable {
                 () -> {
                     runRound();
                     rounds.start(runtime, ROUND_INTERVAL, loop, this::isRoundDue, this::runRound);
-                    awaitInitialState(filled);
+                    awaitInitialState();
                 });
         return filled;
     }
@@ -199,16 +202,16 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Completes {@code filled} when the instances of all reachable nodes have been merged into this
-     * node, or when the timeout has passed.
+     * Completes {@code filled} when this node is {@linkplain ReplicationPeer#isSynced in sync} with
+     * all reachable nodes, or when the timeout has passed.
      */
-    private void awaitInitialState(CompletableFuture<Void> filled) {
+    private void awaitInitialState() {
         long waited = runtime.steadyMillis() - startMillis;
         List<Node> others =
                 view.now().nodes().stream()
                         .filter(node -> !node.id().equals(Optional.of(self)))
                         .toList();
-        List<Node> lacking = others.stream().filter(node -> !isMergedOrDown(node)).toList();
+        List<Node> lacking = others.stream().filter(node -> !isSyncedOrDown(node)).toList();
         boolean isOver = waited >= settings.initialStateTimeout().toMillis();
         if (isOver || lacking.isEmpty()) {
             long taken = peers.all().stream().filter(ReplicationPeer::isMerged).count();
@@ -221,7 +224,7 @@ public final class EphemeralReplication implements AutoCloseable {
             filled.complete(null);
         } else {
             lacking.forEach(this::compareAgain);
-            runtime.after(START_INTERVAL, loop, () -> awaitInitialState(filled));
+            runtime.after(START_INTERVAL, loop, this::awaitInitialState);
         }
     }
 
@@ -237,10 +240,10 @@ public final class EphemeralReplication implements AutoCloseable {
                 .ifPresent(this::compare);
     }
 
-    private boolean isMergedOrDown(Node node) {
+    private boolean isSyncedOrDown(Node node) {
         boolean reached = node.id().filter(network::reaches).isPresent();
         return reached
-                ? peers.get(node.id().orElseThrow()).isMerged()
+                ? peers.get(node.id().orElseThrow()).isSynced()
                 : node.liveness() != PeerLiveness.UP && !node.problem().isEmpty();
     }
 
@@ -396,6 +399,7 @@ public final class EphemeralReplication implements AutoCloseable {
         loop.execute(
                 () -> {
                     applyReport(peer, theirs);
+                    peer.recordStreaming(mine, theirs);
                     if (peer.isAhead(mine, theirs.digest())) {
                         fetch(peer);
                     }
@@ -473,10 +477,20 @@ public final class EphemeralReplication implements AutoCloseable {
             case STATE_PIECE ->
                     transfer.serve(from, ReplicationMessages.PIECE_REQUEST.read(in))
                             .thenApply(ReplicationMessages.PIECE::encode);
-            case COMMAND ->
-                    state.applyForwarded(ReplicationMessages.command(in, runtime.steadyMillis()))
-                            .thenApply(EphemeralReplication::performed);
+            case COMMAND -> answerCommand(ReplicationMessages.command(in, runtime.steadyMillis()));
         };
+    }
+
+    /**
+     * Applies a forwarded command. A starting node refuses the command, so that the sender applies
+     * it. The starting node may not know of an earlier deregistration, which would then win over
+     * the new registration.
+     */
+    private CompletionStage<byte[]> answerCommand(EphemeralCommand command) {
+        return filled.isDone()
+                ? state.applyForwarded(command).thenApply(EphemeralReplication::performed)
+                : CompletableFuture.completedStage(
+                        ReplicationMessages.APPLIED.encode(Optional.empty()));
     }
 
     private CompletionStage<byte[]> answerReport(NodeId from, Report theirs) {

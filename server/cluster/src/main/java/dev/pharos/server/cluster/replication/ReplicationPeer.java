@@ -57,6 +57,12 @@ final class ReplicationPeer {
     /** Whether the peer's instances have been merged into this node since this node started. */
     private boolean merged;
 
+    /** The writes that the peer had when it first reported its connection to this node. */
+    private Optional<VersionVector> beforeConnecting = Optional.empty();
+
+    /** Whether the peer has connected to this node, and this node has all earlier writes. */
+    private boolean isStreaming;
+
     private Presence presence = Presence.AWAY;
 
     private VersionVector seen = new VersionVector();
@@ -137,6 +143,23 @@ final class ReplicationPeer {
 
     boolean isMerged() {
         return merged;
+    }
+
+    /** Updates {@link #isStreaming} after a comparison. */
+    void recordStreaming(Digest mine, ReplicationMessages.Report theirs) {
+        if (beforeConnecting.isEmpty() && theirs.reaches()) {
+            beforeConnecting = Optional.of(theirs.digest().versions());
+        }
+        isStreaming = isStreaming || beforeConnecting.filter(mine.versions()::covers).isPresent();
+    }
+
+    /**
+     * Returns whether this starting node has the peer's instances, and gets the peer's new writes.
+     * The peer sends writes only over a connection that it has opened itself. Until that connection
+     * exists, this node would see a client leave its old node, but not arrive at the peer.
+     */
+    boolean isSynced() {
+        return merged && isStreaming;
     }
 
     void setUnreachable() {
