@@ -118,7 +118,7 @@ final class HeartbeatsFaultIT {
                     InstanceMonitor connected =
                             new InstanceMonitor(others, "connected", Set.of(CONNECTED));
                     InstanceMonitor silent =
-                            new InstanceMonitor(others, "beating", Set.of("20.18.7.99"))) {
+                            new InstanceMonitor(others, "silent", Set.of("20.18.7.99"))) {
                 victim.kill();
                 reconnectTwice(others);
 
@@ -175,12 +175,8 @@ final class HeartbeatsFaultIT {
         register(next);
     }
 
-    /**
-     * Registers an instance without heartbeats beside the living instances. The kill can make its
-     * loss look shared, and the only instance of a service would then stay as unconfirmed.
-     */
     private static void registerSilent(NodeProcess node) {
-        String[] silent = {"serviceName", "beating", "ip", "20.18.7.99", "port", "8080"};
+        String[] silent = {"serviceName", "silent", "ip", "20.18.7.99", "port", "8080"};
         node.curl().ask("POST", "/v1/ns/instance", silent);
     }
 

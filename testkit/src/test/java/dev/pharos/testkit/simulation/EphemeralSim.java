@@ -17,7 +17,10 @@ final class EphemeralSim {
 
     /** Seeds that once found a defect, in the code under test or in the simulation. */
     private static final List<Long> ONCE_BROKEN =
-            List.of(94L, 373L, 1725L, 2517L, 2624L, 3970L, 4741L, 5101L);
+            List.of(94L, 111L, 373L, 1315L, 1725L, 2517L, 2624L, 3970L, 4741L, 5101L);
+
+    /** Seeds that once found a defect while folders were lost. */
+    private static final List<Long> ONCE_BROKEN_LOSING = List.of(723L);
 
     @Test
     void convergesAfterFaults() {
@@ -47,6 +50,7 @@ final class EphemeralSim {
     @Test
     void passesSeedsThatOnceFailed() {
         ONCE_BROKEN.forEach(seed -> run(seed, false));
+        ONCE_BROKEN_LOSING.forEach(seed -> run(seed, true));
     }
 
     private static void each(long from, int count, boolean losing) {

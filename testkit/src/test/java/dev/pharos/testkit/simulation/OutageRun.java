@@ -41,6 +41,12 @@ final class OutageRun {
     /** The longest times until a dead provider leaves: a second more than without protection. */
     private static final Duration AFTER_CLOSE = ofSeconds(1);
 
+    /**
+     * The documented exception: a node that has lost all its gRPC providers waits for the reports
+     * of other nodes, unless the ports refuse connections.
+     */
+    private static final Duration AFTER_ALL_CLOSES_OF_A_NODE = ofMillis(5_500);
+
     private static final Duration AFTER_NO_HEARTBEAT = ofMillis(17_200);
     private static final Duration AFTER_SILENCE = ofSeconds(26);
 
@@ -184,11 +190,21 @@ final class OutageRun {
     private void die(List<SimProvider> victims, Life death) {
         history.add(death + " " + victims.stream().map(one -> one.instance.ip()).toList());
         for (SimProvider one : victims) {
-            one.become(death);
-            Duration overGrpc = death == Life.KILLED ? AFTER_CLOSE : AFTER_SILENCE;
+            Duration overGrpc = death == Life.KILLED ? afterClose(one, victims) : AFTER_SILENCE;
             expectGone(one, one.sendsHeartbeats ? AFTER_NO_HEARTBEAT : overGrpc);
         }
+        victims.forEach(one -> one.become(death));
         time.pass(CALM);
+    }
+
+    private Duration afterClose(SimProvider killed, List<SimProvider> victims) {
+        List<SimProvider> ofItsNode =
+                nodes.values().stream()
+                        .filter(killed::isConnectedTo)
+                        .flatMap(node -> providers.stream().filter(one -> one.isConnectedTo(node)))
+                        .toList();
+        boolean isWholeNode = ofItsNode.size() >= 3 && victims.containsAll(ofItsNode);
+        return isWholeNode && !canProbe ? AFTER_ALL_CLOSES_OF_A_NODE : AFTER_CLOSE;
     }
 
     private void leaveDuringFault() {

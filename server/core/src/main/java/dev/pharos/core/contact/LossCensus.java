@@ -73,6 +73,7 @@ public final class LossCensus {
     private final Map<Onset, Group> groups = new LinkedHashMap<>();
     private int localCloses;
     private long lastCloseMillis = Long.MIN_VALUE;
+    private long nodeStoppedMillis = Long.MIN_VALUE;
 
     /**
      * A client that has registered a provider.
@@ -122,7 +123,11 @@ public final class LossCensus {
         /** Whether the client has lost its node less than {@link #FAILOVER_MILLIS} ago. */
         private boolean isFailingOver;
 
-        /** Whether the loss is shared. It stays shared when the other providers are removed. */
+        /**
+         * Whether the loss is shared. It stays shared when the other providers are removed. A
+         * client that is not counted is the exception, because no probe could ever show that it is
+         * dead.
+         */
         private boolean isShared;
 
         Entry(Client client, Loss loss) {
@@ -149,13 +154,26 @@ public final class LossCensus {
         }
         entry.isSeen = true;
         entry.returnedMillis = NOT_YET;
-        entry.isFailingOver =
-                loss.cause().isNodeFailure()
-                        && nowMillis - entry.onset.second() * SECOND_MILLIS < FAILOVER_MILLIS;
+        entry.isFailingOver = isFailingOver(entry.onset, loss.cause(), nowMillis);
         if (loss.cause().isClose() && entry.closeSecond == NOT_YET) {
             entry.closeSecond = second(loss);
             lastCloseMillis = Math.max(lastCloseMillis, loss.sinceMillis());
         }
+    }
+
+    private boolean isFailingOver(Onset onset, LossCause cause, long nowMillis) {
+        long onsetMillis = onset.second() * SECOND_MILLIS;
+        if (cause == LossCause.NO_HEARTBEAT) {
+            return nodeStoppedMillis >= onsetMillis
+                    && nodeStoppedMillis - onsetMillis < FAILOVER_MILLIS
+                    && nowMillis - nodeStoppedMillis < FAILOVER_MILLIS;
+        }
+        return cause.isNodeFailure() && nowMillis - onsetMillis < FAILOVER_MILLIS;
+    }
+
+    /** Records that another node has stopped. The heartbeats that it had not forwarded are lost. */
+    public void recordNodeStop(long nowMillis) {
+        nodeStoppedMillis = nowMillis;
     }
 
     /**
@@ -186,7 +204,8 @@ public final class LossCensus {
             }
         }
         for (Entry entry : entries.values()) {
-            entry.isShared = entry.isShared || together(entry.onset) >= SEVERAL;
+            boolean staysShared = entry.isShared && entry.client.isCounted();
+            entry.isShared = staysShared || together(entry.onset) >= SEVERAL;
         }
     }
 

@@ -77,6 +77,11 @@ public final class ExpiryCheck {
         return partitions;
     }
 
+    /** See {@link LossCensus#recordNodeStop}. */
+    public void recordNodeStop(long nowMillis) {
+        census.recordNodeStop(nowMillis);
+    }
+
     public PortProbes probes() {
         return probes;
     }

@@ -405,6 +405,9 @@ public final class ReplicatedNamingState {
         boolean isLinked =
                 now.peers().values().stream().noneMatch(one -> one.presence() == Presence.HIDDEN);
         linkedMillis = isLinked ? Math.min(linkedMillis, atMillis) : Long.MAX_VALUE;
+        if (now.partition() == Partition.NONE && !now.living().containsAll(liveNodes.living())) {
+            naming.expiry().recordNodeStop(atMillis);
+        }
         liveNodes = now;
         naming.expiry().partitions().record(now.partition(), atMillis);
         RendezvousHash nodes = new RendezvousHash(now.living());

@@ -233,6 +233,26 @@ final class ExpiryCheckTest {
     }
 
     @Test
+    void doesNotKeepADeadProviderBecauseANodeHasLostHeartbeats() {
+        beat("abc");
+        assertThat(callableAfter(5_100)).isEqualTo("abc");
+        state.expiry().recordNodeStop(now);
+        assertThat(callableAfter(4_900)).isEqualTo("abc");
+        beat("bc");
+        assertThat(callableAfter(5_100)).isEqualTo("bc");
+    }
+
+    @Test
+    void keepsAnInstanceWithoutAnyHeartbeatOnlyWhileOtherProvidersAreLost() {
+        connect(OTHER, "xyz");
+        register(ORDERS, address("a"), "a");
+        close(BROKEN, "xyz");
+        assertThat(callableAfter(60_000)).isEqualTo("a");
+        connect(OTHER, "xyz");
+        assertThat(callableAfter(41_000)).isEmpty();
+    }
+
+    @Test
     void keepsAMovingClientForItsRedoDelay() {
         connect(ORDERS, "ab");
         closeSlowClient(ConnectionEnd.MOVED, "a");
