@@ -33,8 +33,8 @@ public final class Signals {
      * thread waits for a core, the process still answers requests. On other systems, this method
      * only sends the signal.
      *
-     * @throws IllegalStateException if none of the processes exists. Single processes may be
-     *     missing, because the sessions of a database can end at any time.
+     * @throws IllegalStateException if none of the processes exists. Some processes may be missing,
+     *     because the sessions of a database can end at any time.
      */
     @SuppressWarnings("checkstyle:sleep") // Java gets no event when a process stops.
     public static void freeze(long... pids) {

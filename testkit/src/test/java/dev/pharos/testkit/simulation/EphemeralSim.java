@@ -19,7 +19,7 @@ final class EphemeralSim {
     private static final List<Long> ONCE_BROKEN =
             List.of(94L, 111L, 373L, 1315L, 1725L, 2517L, 2624L, 3970L, 4741L, 5101L);
 
-    /** Seeds that once found a defect while folders were lost. */
+    /** Seeds that once found a defect in runs where nodes lose their data folders. */
     private static final List<Long> ONCE_BROKEN_LOSING = List.of(723L);
 
     @Test

@@ -52,6 +52,12 @@ public final class LossCensus {
     private static final long FAILOVER_MILLIS = 10_000;
 
     /**
+     * The usual interval of heartbeats, minus the time for forwarding. A node that stops sooner
+     * after a client's last heartbeat cannot have lost the next heartbeat.
+     */
+    private static final long NEXT_HEARTBEAT_MILLIS = 4_500;
+
+    /**
      * A wave has at least this many losses in a second. A busy node needs many seconds to handle a
      * large wave, so all losses of a wave belong together.
      */
@@ -120,13 +126,13 @@ public final class LossCensus {
         private long returnedMillis = NOT_YET;
         private boolean isSeen;
 
-        /** Whether the client has lost its node less than {@link #FAILOVER_MILLIS} ago. */
+        /** Whether a node failure in the last {@link #FAILOVER_MILLIS} explains the loss. */
         private boolean isFailingOver;
 
         /**
-         * Whether the loss is shared. It stays shared when the other providers are removed. A
-         * client that is not counted is the exception, because no probe could ever show that it is
-         * dead.
+         * Whether the loss is shared. For a counted client, this stays true after the other
+         * providers are removed. For other clients, each round recomputes it, because they are
+         * never probed.
          */
         private boolean isShared;
 
@@ -154,21 +160,21 @@ public final class LossCensus {
         }
         entry.isSeen = true;
         entry.returnedMillis = NOT_YET;
-        entry.isFailingOver = isFailingOver(entry.onset, loss.cause(), nowMillis);
+        entry.isFailingOver = isFailingOver(entry.onset, loss, nowMillis);
         if (loss.cause().isClose() && entry.closeSecond == NOT_YET) {
             entry.closeSecond = second(loss);
             lastCloseMillis = Math.max(lastCloseMillis, loss.sinceMillis());
         }
     }
 
-    private boolean isFailingOver(Onset onset, LossCause cause, long nowMillis) {
+    private boolean isFailingOver(Onset onset, Loss loss, long nowMillis) {
         long onsetMillis = onset.second() * SECOND_MILLIS;
-        if (cause == LossCause.NO_HEARTBEAT) {
-            return nodeStoppedMillis >= onsetMillis
+        if (loss.cause() == LossCause.NO_HEARTBEAT) {
+            return nodeStoppedMillis >= loss.sinceMillis() + NEXT_HEARTBEAT_MILLIS
                     && nodeStoppedMillis - onsetMillis < FAILOVER_MILLIS
                     && nowMillis - nodeStoppedMillis < FAILOVER_MILLIS;
         }
-        return cause.isNodeFailure() && nowMillis - onsetMillis < FAILOVER_MILLIS;
+        return loss.cause().isNodeFailure() && nowMillis - onsetMillis < FAILOVER_MILLIS;
     }
 
     /** Records that another node has stopped. The heartbeats that it had not forwarded are lost. */

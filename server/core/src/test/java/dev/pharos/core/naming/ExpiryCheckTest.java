@@ -253,6 +253,16 @@ final class ExpiryCheckTest {
     }
 
     @Test
+    void keepsTheSlowestProviderIfAProxyFailsTogetherWithANode() {
+        beat("abc");
+        assertThat(callableAfter(2_000)).isEqualTo("abc");
+        state.expiry().recordNodeStop(now);
+        assertThat(callableAfter(8_000)).isEqualTo("abc");
+        beat("bc");
+        assertThat(callableAfter(6_000)).isEqualTo("abc");
+    }
+
+    @Test
     void keepsAMovingClientForItsRedoDelay() {
         connect(ORDERS, "ab");
         closeSlowClient(ConnectionEnd.MOVED, "a");

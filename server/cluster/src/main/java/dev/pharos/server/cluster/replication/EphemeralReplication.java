@@ -482,9 +482,9 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Applies a forwarded command. A starting node refuses the command, so that the sender applies
-     * it. The starting node may not know of an earlier deregistration, which would then win over
-     * the new registration.
+     * Applies a forwarded command, unless this node is still starting. In that case, the sender
+     * applies the command itself. A starting node may not know of an earlier deregistration, which
+     * would then win over the new registration.
      */
     private CompletionStage<byte[]> answerCommand(EphemeralCommand command) {
         return filled.isDone()

@@ -155,8 +155,8 @@ final class ReplicationPeer {
 
     /**
      * Returns whether this starting node has the peer's instances, and gets the peer's new writes.
-     * The peer sends writes only over a connection that it has opened itself. Until that connection
-     * exists, this node would see a client leave its old node, but not arrive at the peer.
+     * The peer sends writes only over a connection that it has opened itself. Without that
+     * connection, this node would miss the new registration of a client that moves to the peer.
      */
     boolean isSynced() {
         return merged && isStreaming;
