@@ -171,10 +171,9 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
     @Override
     public CompletionStage<Message> send(String peer, Message request, Duration timeout) {
         if (request instanceof RequestVoteRequest vote) {
-            if (vote.getPreVote()) {
-                return askPreVote(peer, vote, timeout);
-            }
-            Optional.ofNullable(served).ifPresent(now -> now.runoff.sent(vote));
+            return vote.getPreVote()
+                    ? askPreVote(peer, vote, timeout)
+                    : askVote(peer, vote, timeout);
         }
         if (!(request instanceof AppendEntriesRequest append)) {
             CompletionStage<Message> answer = ask(peer, request, timeout);
@@ -196,6 +195,20 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
                                 if (response.getSuccess()) {
                                     notifier.stored(peer, append);
                                 }
+                            }
+                            return answer;
+                        });
+    }
+
+    private CompletionStage<Message> askVote(
+            String peer, RequestVoteRequest vote, Duration timeout) {
+        Optional<RunoffElection> runoff = Optional.ofNullable(served).map(Served::runoff);
+        runoff.ifPresent(election -> election.sent(vote));
+        return ask(peer, vote, timeout)
+                .thenApply(
+                        answer -> {
+                            if (answer.equals(refusal(vote.getTerm()))) {
+                                runoff.ifPresent(election -> election.refused(peer, vote));
                             }
                             return answer;
                         });

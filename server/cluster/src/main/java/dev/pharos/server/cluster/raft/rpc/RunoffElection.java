@@ -1,11 +1,16 @@
 package dev.pharos.server.cluster.raft.rpc;
 
+import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import dev.pharos.server.cluster.raft.storage.VoteStorage;
+import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -13,9 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repeats an election in which two members have voted for themselves. Only the better candidate
- * starts the new election, so that the vote does not split again. JRaft would wait for a whole
- * election timeout. Thread-safe.
+ * Repeats an election that has no winner. JRaft would wait for a whole election timeout.
+ * Thread-safe.
+ *
+ * <ul>
+ *   <li>If two members have voted for themselves, only the better candidate starts the new
+ *       election, so that the vote does not split again.
+ *   <li>If the only candidate is refused, it asks a member with a newer log to start the new
+ *       election. This happens if a stalled leader sends more entries just after the pre-vote.
+ * </ul>
  */
 final class RunoffElection {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
@@ -34,6 +45,9 @@ final class RunoffElection {
     private @Nullable RequestVoteRequest rival;
     private long splitTerm;
 
+    /** The number of members that have refused their vote in the term of {@link #own}. */
+    private int refusals;
+
     RunoffElection(
             NodeRuntime runtime, NodeImpl member, VoteStorage votes, RaftTransport transport) {
         this.runtime = runtime;
@@ -44,8 +58,54 @@ final class RunoffElection {
 
     /** Records that this member asks for votes. */
     synchronized void sent(RequestVoteRequest request) {
+        if (own == null || own.getTerm() != request.getTerm()) {
+            refusals = 0;
+        }
         own = request;
         planIfSplit();
+    }
+
+    /** Records that a member has refused to vote for this member. */
+    synchronized void refused(String voter, RequestVoteRequest request) {
+        if (own != null && own.getTerm() == request.getTerm()) {
+            int count = ++refusals;
+            runtime.after(DELAY, runtime.tasks(), () -> handOverIfLost(voter, request, count));
+        }
+    }
+
+    /**
+     * Asks a voter to start an election, if its refusal has made a majority impossible. Without a
+     * rival, the reason for a refusal is a newer log.
+     */
+    private void handOverIfLost(String voter, RequestVoteRequest request, int refusalNumber) {
+        Configuration voters = member.getCurrentConf();
+        if (voters == null
+                || refusalNumber != Math.ceilDiv(voters.size(), 2)
+                || hasRival(request.getTerm())
+                || member.getNodeState() != State.STATE_CANDIDATE
+                || votes.getTerm() != request.getTerm()) {
+            return;
+        }
+        LOG.info(
+                "lost the election, and asking a node with a newer log to start another: term={} node={}",
+                request.getTerm(),
+                voter);
+        var handOver =
+                TimeoutNowRequest.newBuilder()
+                        .setGroupId(request.getGroupId())
+                        .setServerId(request.getServerId())
+                        .setPeerId(request.getPeerId())
+                        .setTerm(request.getTerm())
+                        .build();
+        try {
+            var _ = transport.send(voter, handOver, Deadline.CLIENT.time());
+        } catch (IOException _) {
+            // The election timeout starts the next election.
+        }
+    }
+
+    private synchronized boolean hasRival(long term) {
+        return rival != null && rival.getTerm() >= term;
     }
 
     /** Records that another member asks for votes. */

@@ -14,6 +14,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.google.protobuf.Message;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.raft.InMemoryLogStorage;
@@ -185,6 +186,48 @@ final class VoteRuleTest {
                 assertThat(again.getPreVote()).isFalse();
                 assertThat(again.getTerm()).isGreaterThan(split);
             }
+        }
+    }
+
+    /**
+     * A stalled leader can wake up after the pre-vote, and send entries only to the third member.
+     */
+    @Test
+    void handsALostElectionToAMemberThatHasRefusedItsVote() throws Exception {
+        List<TimeoutNowRequest> handedOver = new CopyOnWriteArrayList<>();
+        try (SystemRuntime runtime = new SystemRuntime((_, _) -> {});
+                InProcessNetworks hub = new InProcessNetworks()) {
+            for (String voter : List.of("vote-b", "vote-c")) {
+                hub.network(new NodeId(voter))
+                        .handle(
+                                PeerNetwork.Topic.RAFT,
+                                (_, request) -> refuseVote(request, handedOver));
+            }
+            var transport = new PeerRaftTransport(runtime, hub.network(new NodeId("vote-a")));
+            try (RaftMember member =
+                    start(folder, files(folder), transport, () -> {}, Duration.ofHours(1))) {
+                member.startElection();
+
+                await().until(handedOver::size, size -> size == 1);
+                assertThat(handedOver.getFirst().getTerm()).isEqualTo(member.term());
+                assertThat(handedOver.getFirst().getServerId()).isEqualTo("vote-a:0");
+            }
+        }
+    }
+
+    private static CompletionStage<byte[]> refuseVote(
+            byte[] bytes, List<TimeoutNowRequest> handedOver) {
+        try {
+            Message request = RaftMessageCodec.decode(bytes);
+            if (request instanceof RequestVoteRequest vote) {
+                var refusal =
+                        RequestVoteResponse.newBuilder().setTerm(vote.getTerm()).setGranted(false);
+                return CompletableFuture.completedStage(RaftMessageCodec.encode(refusal.build()));
+            }
+            handedOver.add((TimeoutNowRequest) request);
+            return new CompletableFuture<>();
+        } catch (IOException e) {
+            return CompletableFuture.failedStage(e);
         }
     }
 
