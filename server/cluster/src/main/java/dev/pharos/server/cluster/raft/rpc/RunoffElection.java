@@ -87,7 +87,7 @@ final class RunoffElection {
             return;
         }
         LOG.info(
-                "lost the election, and asking a node with a newer log to start another: term={} node={}",
+                "handing the election over to a node with a newer log: term={} node={}",
                 request.getTerm(),
                 voter);
         var handOver =
