@@ -72,6 +72,9 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     private static final Duration DRAIN = Duration.ofSeconds(1);
 
+    /** How long {@link #close} waits for a member that is starting, so that it can stop it. */
+    private static final Duration MEMBER_START_MAX = Duration.ofSeconds(10);
+
     /** The number of election timeouts after which a leader transfer counts as failed. */
     private static final long TRANSFER_TIMEOUTS = 2;
 
@@ -98,6 +101,9 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     private final ElectionTimeout electionTimeout;
     private final Dependencies dependencies;
     private final LocalMember local = new LocalMember(backlog);
+
+    /** Is incomplete while the member of a cluster is starting. */
+    private volatile CompletableFuture<Void> memberStart = CompletableFuture.completedFuture(null);
 
     /**
      * The components that the Raft log uses.
@@ -310,9 +316,22 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     /**
      * Starts this node's Raft member in a cluster. {@code founders} lists the first members of a
-     * new group. The list is empty when the node joins an existing group.
+     * new group. The list is empty when the node joins an existing group. Does nothing if the log
+     * has ended.
      */
     void beginInGroup(List<String> founders) throws IOException {
+        CompletableFuture<Void> start = new CompletableFuture<>();
+        memberStart = start;
+        try {
+            if (!availability.isEnded()) {
+                startMember(founders);
+            }
+        } finally {
+            start.complete(null);
+        }
+    }
+
+    private void startMember(List<String> founders) throws IOException {
         begin(founders);
         if (leaderTracker.leads()) {
             // This node was elected while begin() was running. onLeadershipBegin() could not read
@@ -506,6 +525,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             transferLeadership();
         }
         var _ = lifecycle.end(STOPPING);
+        StageFailures.awaitQuietly(memberStart, MEMBER_START_MAX);
         snapshots.stop();
         if (availability.isFull()) {
             // A write is waiting for disk space, and closing the Raft member would wait for that
