@@ -72,7 +72,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     private static final Duration DRAIN = Duration.ofSeconds(1);
 
-    /** How long {@link #close} waits for a member that is starting, so that it can stop it. */
+    /** How long {@link #close} waits for a starting member before it stops that member. */
     private static final Duration MEMBER_START_MAX = Duration.ofSeconds(10);
 
     /** The number of election timeouts after which a leader transfer counts as failed. */
@@ -102,7 +102,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     private final Dependencies dependencies;
     private final LocalMember local = new LocalMember(backlog);
 
-    /** Is incomplete while the member of a cluster is starting. */
+    /** Completes when the start of this node's Raft member has ended. */
     private volatile CompletableFuture<Void> memberStart = CompletableFuture.completedFuture(null);
 
     /**
