@@ -63,6 +63,11 @@ class Client:
         for sdk in (self.naming, self.config):
             sdk.logger.propagate = True  # standard error, besides its own files
 
+    async def abandon_connection(self, _command, _reply):
+        """Opens a second connection and forgets it, as the SDK does if two reconnects overlap."""
+        rpc = self.naming.grpc_client_proxy.rpc_client
+        await rpc.connect_to_server(rpc.get_current_server())
+
     async def ai_get(self, command, reply):
         # Version 2.0 of the SDK does not have these modules.
         from v2.nacos.ai.model import ai_param

@@ -41,6 +41,9 @@ final class MaintenanceClientIT {
     /** Longer than the instances of a moving Python client are kept. */
     private static final Duration PYTHON_MOVE = Duration.ofSeconds(42);
 
+    /** The time after which a node closes a connection that a Python client has never used. */
+    private static final Duration PYTHON_ABANDONED = Duration.ofSeconds(45);
+
     @Test
     void restartsTheLeaderBehindNginx() throws IOException {
         underLoad(
@@ -151,6 +154,36 @@ final class MaintenanceClientIT {
                 await().during(PYTHON_MOVE)
                         .failFast(() -> assertThat(watcher.instances("slow")).contains("20.18.7.1"))
                         .until(() -> true);
+            } finally {
+                provider.kill();
+            }
+        }
+    }
+
+    /** If an abandoned connection fails, the Python SDK also replaces its working connection. */
+    @Test
+    void closesAnAbandonedPythonConnectionUnnoticed() throws IOException {
+        ClientRelease python = ClientRelease.PYTHON_3_2;
+        assumeThat(python.missing()).isEmpty();
+        Path folder = FOLDER.resolve("abandoned");
+        try (NodeCluster cluster = NodeCluster.start(folder, 1)) {
+            NodeProcess node = cluster.nodes().getFirst();
+            ClientProcess provider =
+                    ClientProcess.start(
+                            python, ClientWorkspace.at(node.address(), folder, "provider"));
+            try {
+                provider.call("open", "what", "naming");
+                provider.call("register", "service", "kept", "ip", "20.18.7.1", "port", "8080");
+                Set<String> working = connections(node);
+
+                provider.call("abandon-connection");
+
+                assertThat(connections(node)).hasSize(working.size() + 1);
+                await().atMost(PYTHON_ABANDONED.plusMinutes(1))
+                        .during(Duration.ofSeconds(3))
+                        .failFast(() -> assertThat(connections(node)).containsAll(working))
+                        .until(() -> connections(node), working::equals);
+                assertThat(node.curl().instances("kept")).contains("20.18.7.1");
             } finally {
                 provider.kill();
             }

@@ -30,6 +30,12 @@ final class ClientActivity {
     /** How long a redirected client may take to connect to another node. */
     private static final long MOVE_MAX = Duration.ofMinutes(1).toNanos();
 
+    /**
+     * A client that uses a new connection sends a request within this time. A Python client can
+     * lose its health checks during a reconnect, but it still registers again within 30 s.
+     */
+    private static final long FIRST_REQUEST_MAX = Duration.ofSeconds(35).toNanos();
+
     private final long idleCheckNanos;
     private volatile long redirectedNanos;
     private volatile long heardNanos;
@@ -40,6 +46,8 @@ final class ClientActivity {
     private long interruptedNanos;
     private long goodbyeNanos;
     private long healthCheckNanos;
+    private long setUpNanos;
+    private boolean awaitsFirstRequest;
 
     /**
      * Starts to follow a new connection.
@@ -56,8 +64,22 @@ final class ClientActivity {
         this.goodbyeNanos = nowNanos - CONSEQUENCE;
     }
 
-    /** Records a request or a response of the client. */
-    void record(boolean isHealthCheck, long nowNanos) {
+    void recordSetUp(long nowNanos) {
+        setUpNanos = nowNanos;
+        awaitsFirstRequest = true;
+    }
+
+    void recordRequest(boolean isHealthCheck, long nowNanos) {
+        awaitsFirstRequest = false;
+        record(isHealthCheck, nowNanos);
+    }
+
+    /** Records a message on the client's stream, or the opening of the connection. */
+    void recordMessage(long nowNanos) {
+        record(false, nowNanos);
+    }
+
+    private void record(boolean isHealthCheck, long nowNanos) {
         if (isHealthCheck) {
             sendsHealthChecks = true;
             healthCheckNanos = nowNanos;
@@ -98,6 +120,11 @@ final class ClientActivity {
     boolean isMoving(long nowNanos) {
         return nowNanos - redirectedNanos < MOVE_MAX
                 && healthCheckNanos - redirectedNanos < MOVE_START_MAX;
+    }
+
+    /** Returns whether the first request or health check after the set-up is overdue. */
+    boolean isAbandoned(long nowNanos) {
+        return awaitsFirstRequest && nowNanos - setUpNanos > FIRST_REQUEST_MAX;
     }
 
     long heardNanos() {

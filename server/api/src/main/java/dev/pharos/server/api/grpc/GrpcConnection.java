@@ -241,11 +241,11 @@ public final class GrpcConnection implements ClientConnection {
 
     /** Records that the client is alive, because it has sent a request or a response. */
     void recordActivity() {
-        activity.record(false, nanoTime());
+        activity.recordMessage(nanoTime());
     }
 
     void recordRequest(boolean isHealthCheck) {
-        activity.record(isHealthCheck, nanoTime());
+        activity.recordRequest(isHealthCheck, nanoTime());
     }
 
     void recordGoodbye() {
@@ -263,6 +263,9 @@ public final class GrpcConnection implements ClientConnection {
         boolean first = phase == Phase.OPENED;
         this.setup = setup;
         phase = Phase.SET_UP;
+        if (first) {
+            activity.recordSetUp(nanoTime());
+        }
         if (first && !context.callHandler(this, handler -> handler.connected(this))) {
             disconnect("this node could not register the client's connection");
             return;
@@ -385,14 +388,25 @@ public final class GrpcConnection implements ClientConnection {
     }
 
     private void checkDetection(long askedAtNanos) {
-        if (activity.heardNanos() - askedAtNanos >= 0) {
-            checkSilence();
-        } else if (phase != Phase.GONE) {
-            Duration silent = silence();
+        if (activity.heardNanos() - askedAtNanos < 0) {
             disconnect(
                     "the client was silent for "
-                            + silent.toMillis()
+                            + silence().toMillis()
                             + " ms and did not answer a liveness check");
+        } else if (setup.isPythonSdk() && activity.isAbandoned(nanoTime())) {
+            closeAbandoned();
+        } else {
+            checkSilence();
         }
+    }
+
+    /**
+     * Closes a connection that the Python SDK has left behind during a reconnect. The stream ends
+     * with OK, which that SDK ignores. If the stream failed later, for example when this node
+     * stops, the SDK would also drop its working connection and the instances of that connection.
+     */
+    private void closeAbandoned() {
+        outbound.end(Status.OK);
+        disconnect("the client has never used this connection", ConnectionEnd.ORDERLY);
     }
 }

@@ -343,10 +343,15 @@ final class OutboundQueue {
 
     /** Closes the stream with a status that explains to the client why its connection ends. */
     void end(String reason) {
+        end(Status.UNAVAILABLE.withDescription(reason));
+    }
+
+    /** Closes the stream, unless it is already closed. */
+    void end(Status status) {
         CallStream ending = stream;
         stream = null;
         if (ending != null) {
-            ending.close(Status.UNAVAILABLE.withDescription(reason));
+            ending.close(status);
         }
     }
 

@@ -161,8 +161,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      * Returns how much later than other clients this client may register again after a reconnect.
      */
     Duration redoDelay() {
-        boolean isPython = connection.setup().clientVersion().startsWith("Nacos-Python-Client");
-        return isPython ? PYTHON_REDO_INTERVAL : Duration.ZERO;
+        return connection.setup().isPythonSdk() ? PYTHON_REDO_INTERVAL : Duration.ZERO;
     }
 
     @Override

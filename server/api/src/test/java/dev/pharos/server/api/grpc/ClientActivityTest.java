@@ -20,13 +20,13 @@ final class ClientActivityTest {
     @Test
     void expectsTheNextHealthCheckLaterAfterARequest() {
         checksAt(5, 10);
-        activity.record(false, second(11));
+        activity.recordRequest(false, second(11));
         assertThat(activity.isUnusuallySilent(second(21))).isFalse();
     }
 
     @Test
     void acceptsLongSilenceFromAClientWithoutHealthChecks() {
-        activity.record(false, second(1));
+        activity.recordRequest(false, second(1));
         assertThat(activity.isUnusuallySilent(second(22))).isFalse();
         assertThat(activity.isUnusuallySilent(second(24))).isTrue();
     }
@@ -36,7 +36,7 @@ final class ClientActivityTest {
         assertThat(activity.isMoving(0)).isFalse();
         activity.recordRedirect(second(4));
         checksAt(5);
-        activity.record(false, second(20));
+        activity.recordRequest(false, second(20));
         assertThat(activity.isMoving(second(63))).isTrue();
         assertThat(activity.isMoving(second(64))).isFalse();
     }
@@ -70,7 +70,7 @@ final class ClientActivityTest {
     }
 
     private void checksAt(int... seconds) {
-        IntStream.of(seconds).forEach(at -> activity.record(true, second(at)));
+        IntStream.of(seconds).forEach(at -> activity.recordRequest(true, second(at)));
     }
 
     private static long second(int number) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 final class LivenessTest {
     private static final String SETUP = "{}";
+    private static final String PYTHON_SETUP = "{\"clientVersion\":\"Nacos-Python-Client:v3.2.0\"}";
     private static final String BIG = "{\"pad\":\"" + "x".repeat(200_000) + "\"}";
 
     private final ScriptedPayloadHandler handler = new ScriptedPayloadHandler();
@@ -58,19 +59,35 @@ final class LivenessTest {
     @Test
     void keepsAClientThatAnswersTheDetectionRequest() {
         with(RunningEngine.limits(TIMEOUT, NEVER));
-        RpcProbe probe = engine.probe().setUp(SETUP);
+        RpcProbe probe = engine.probe().setUp(PYTHON_SETUP);
         // The server sends the second request only if it has accepted the first answer.
-        for (int i = 0; i < 2; i++) {
-            engine.clock.pass(TIMEOUT);
-            Payload detection = probe.next();
-            assertThat(detection.type()).isEqualTo("ClientDetectionRequest");
-            probe.acknowledge(detection);
-            await().until(
-                            () -> handler.only().silence(),
-                            silence -> silence.compareTo(TIMEOUT) < 0);
-        }
+        answerADetectionRequest(probe);
+        answerADetectionRequest(probe);
         assertThat(probe.ask("EchoRequest", "{}").type()).isEqualTo("EchoResponse");
         assertThat(handler.disconnected).isEmpty();
+    }
+
+    @Test
+    void endsTheStreamOfAnAbandonedPythonConnectionWithoutAnError() {
+        with(RunningEngine.limits(TIMEOUT, NEVER));
+        RpcProbe probe = engine.probe();
+        probe.ask("ServerCheckRequest", "{}");
+        probe.openStream().send("ConnectionSetupRequest", PYTHON_SETUP);
+        await().until(() -> handler.connected.size(), seen -> seen == 1);
+
+        answerADetectionRequest(probe);
+        engine.clock.pass(TIMEOUT);
+
+        assertThat(RpcProbe.await(probe.streamEnd()).getCode()).isEqualTo(Status.Code.OK);
+        await().until(() -> handler.disconnected.size(), seen -> seen == 1);
+    }
+
+    private void answerADetectionRequest(RpcProbe probe) {
+        engine.clock.pass(TIMEOUT);
+        Payload detection = probe.next();
+        assertThat(detection.type()).isEqualTo("ClientDetectionRequest");
+        probe.acknowledge(detection);
+        await().until(() -> handler.only().silence(), silence -> silence.compareTo(TIMEOUT) < 0);
     }
 
     @Test

@@ -33,6 +33,10 @@ public interface ClientConnection {
 
         public static final Setup NONE = new Setup("", "", "", Map.of(), Optional.empty());
 
+        public boolean isPythonSdk() {
+            return clientVersion.startsWith("Nacos-Python-Client");
+        }
+
         /** Returns the memory that this information takes. */
         public long bytes() {
             long bytes =
