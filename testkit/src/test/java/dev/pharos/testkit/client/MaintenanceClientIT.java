@@ -162,7 +162,7 @@ final class MaintenanceClientIT {
 
     /** If an abandoned connection fails, the Python SDK also replaces its working connection. */
     @Test
-    void closesAnAbandonedPythonConnectionUnnoticed() throws IOException {
+    void closesOnlyTheAbandonedConnectionOfAPythonClient() throws IOException {
         ClientRelease python = ClientRelease.PYTHON_3_2;
         assumeThat(python.missing()).isEmpty();
         Path folder = FOLDER.resolve("abandoned");

@@ -109,7 +109,10 @@ public record RetentionRule(long maxMillis) {
         return port == PortState.ACCEPTS || port == PortState.PENDING;
     }
 
-    /** Returns whether the client has to change its node, and its extra time is still running. */
+    /**
+     * Returns whether the client's node has failed or has redirected the client, and the extra time
+     * has not ended.
+     */
     private boolean mayReturnLate(Evidence evidence, long nowMillis) {
         return (evidence.cause().isNodeFailure() || evidence.cause() == LossCause.MOVING)
                 && nowMillis - Math.min(LATE_RETURN_MILLIS, maxMillis) < evidence.dueMillis();

@@ -56,8 +56,8 @@ final class SuspensionDetector {
 
     /**
      * Returns how long a message that is read now may have waited because of the most recent pause.
-     * Returns 0 if the process is not resuming. If all pauses were added up, a node that stalls
-     * repeatedly would drop all heartbeats.
+     * Returns 0 if the process is not resuming. Earlier pauses do not count. Otherwise a node that
+     * stalls repeatedly would drop all heartbeats.
      */
     long maxDelayMillis(long nowMillis) {
         long lastRunMillis = dueMillis - intervalMillis;

@@ -286,7 +286,8 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
     private void narrow(int node) {
         cluster.network().narrow(node, 100, Duration.ofMillis(150));
         // The narrow link also carries the node's traffic to the database and to its clients.
-        // If the node is the leader, its followers fall behind. That may appear as a consequence.
+        // If the node is the leader, its followers fall behind. The doctor may report them as a
+        // consequence, but not as a cause.
         doctors.askLocally(
                 node,
                 () ->

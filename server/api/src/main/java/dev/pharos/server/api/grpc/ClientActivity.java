@@ -31,8 +31,9 @@ final class ClientActivity {
     private static final long MOVE_MAX = Duration.ofMinutes(1).toNanos();
 
     /**
-     * A client that uses a new connection sends a request within this time. A Python client can
-     * lose its health checks during a reconnect, but it still registers again within 30 s.
+     * If a client sends no request for this long after the set-up, its connection counts as
+     * abandoned. The Python SDK can stop its health checks after a reconnect, but it still repeats
+     * its registrations and subscriptions within 30 s.
      */
     private static final long FIRST_REQUEST_MAX = Duration.ofSeconds(35).toNanos();
 

@@ -393,7 +393,7 @@ public final class GrpcConnection implements ClientConnection {
                     "the client was silent for "
                             + silence().toMillis()
                             + " ms and did not answer a liveness check");
-        } else if (setup.isPythonSdk() && activity.isAbandoned(nanoTime())) {
+        } else if (setup.isPythonSdk() && setup.isNaming() && activity.isAbandoned(nanoTime())) {
             closeAbandoned();
         } else {
             checkSilence();
@@ -402,11 +402,17 @@ public final class GrpcConnection implements ClientConnection {
 
     /**
      * Closes a connection that the Python SDK has left behind during a reconnect. The stream ends
-     * with OK, which that SDK ignores. If the stream failed later, for example when this node
-     * stops, the SDK would also drop its working connection and the instances of that connection.
+     * with OK, which that SDK ignores. If the connection stayed open, its stream would fail when
+     * this node stops. The SDK would then drop its working connection too, and lose its instances.
+     *
+     * <p>Connections for configurations stay open, because a working connection can be just as
+     * silent, and its client would not notice the close.
      */
     private void closeAbandoned() {
         outbound.end(Status.OK);
-        disconnect("the client has never used this connection", ConnectionEnd.ORDERLY);
+        disconnect(
+                "the Python client has sent no request on this connection; its SDK probably left"
+                        + " the connection behind during a reconnect; no action is needed",
+                ConnectionEnd.ORDERLY);
     }
 }

@@ -385,9 +385,9 @@ public final class Redirects implements AutoCloseable {
             }
             stay.redirect = Optional.empty();
         }
-        // Leaves an unused connection open while this node is cut off, or after it has recovered.
-        // After a timeout, the Python SDK can leave such a connection behind. If that connection
-        // is closed, the SDK also drops its working connection, and with it its instances.
+        // Closes an unused connection only if this node is not ready and is not cut off. The Python
+        // SDK may have abandoned the connection. If such a connection ends with an error, the SDK
+        // also drops its working connection, and loses its instances.
         if (!client.isUsed() && (readiness.isCutOff() || keepsClients())) {
             return;
         }

@@ -49,7 +49,6 @@ public final class RpcDispatcher implements PayloadHandler, SilentConnections {
      * The value of the connection label {@code module} for a naming client. A connection without
      * that label also counts as a naming client.
      */
-    private static final String NAMING = "naming";
 
     private static final String LOCK = "lock";
 
@@ -215,13 +214,9 @@ public final class RpcDispatcher implements PayloadHandler, SilentConnections {
 
     @Override
     public void overloaded(GrpcConnection connection) {
-        if (isNaming(connection)) {
+        if (connection.setup().isNaming()) {
             retries.dropped(connection);
         }
-    }
-
-    private static boolean isNaming(GrpcConnection connection) {
-        return NAMING.equals(connection.setup().labels().getOrDefault("module", NAMING));
     }
 
     private CompletionStage<Payload> answer(GrpcConnection from, Payload request, JsonObject json) {
@@ -303,7 +298,7 @@ public final class RpcDispatcher implements PayloadHandler, SilentConnections {
         ConnectedClient client = new ConnectedClient(connection, services, listEncoder);
         clients.put(connection, client);
         redirects.connected(client);
-        if (isNaming(connection)) {
+        if (connection.setup().isNaming()) {
             services.instances().connect(client.id());
         } else if (LOCK.equals(connection.setup().labels().get("module"))) {
             locks.connect(client);

@@ -70,16 +70,34 @@ final class LivenessTest {
     @Test
     void endsTheStreamOfAnAbandonedPythonConnectionWithoutAnError() {
         with(RunningEngine.limits(TIMEOUT, NEVER));
-        RpcProbe probe = engine.probe();
-        probe.ask("ServerCheckRequest", "{}");
-        probe.openStream().send("ConnectionSetupRequest", PYTHON_SETUP);
-        await().until(() -> handler.connected.size(), seen -> seen == 1);
+        RpcProbe probe = setUpWithoutRequests(PYTHON_SETUP);
 
         answerADetectionRequest(probe);
         engine.clock.pass(TIMEOUT);
 
         assertThat(RpcProbe.await(probe.streamEnd()).getCode()).isEqualTo(Status.Code.OK);
         await().until(() -> handler.disconnected.size(), seen -> seen == 1);
+    }
+
+    @Test
+    void keepsAnUnusedPythonConnectionForConfigurations() {
+        with(RunningEngine.limits(TIMEOUT, NEVER));
+        RpcProbe probe =
+                setUpWithoutRequests(
+                        PYTHON_SETUP.replace("{", "{\"labels\":{\"module\":\"config\"},"));
+
+        answerADetectionRequest(probe);
+        answerADetectionRequest(probe);
+
+        assertThat(handler.disconnected).isEmpty();
+    }
+
+    private RpcProbe setUpWithoutRequests(String setup) {
+        RpcProbe probe = engine.probe();
+        probe.ask("ServerCheckRequest", "{}");
+        probe.openStream().send("ConnectionSetupRequest", setup);
+        await().until(() -> handler.connected.size(), seen -> seen == 1);
+        return probe;
     }
 
     private void answerADetectionRequest(RpcProbe probe) {

@@ -33,6 +33,11 @@ public interface ClientConnection {
 
         public static final Setup NONE = new Setup("", "", "", Map.of(), Optional.empty());
 
+        /** Returns whether the client uses this connection for service discovery. */
+        public boolean isNaming() {
+            return labels.getOrDefault("module", "naming").equals("naming");
+        }
+
         public boolean isPythonSdk() {
             return clientVersion.startsWith("Nacos-Python-Client");
         }
