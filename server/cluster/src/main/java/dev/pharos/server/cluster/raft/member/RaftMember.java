@@ -60,12 +60,18 @@ public final class RaftMember implements AutoCloseable {
 
     /**
      * The system property for the size of the buffer into which JRaft reads a snapshot file. JRaft
-     * grows a smaller buffer in steps of this size, and copies the whole buffer at each step.
+     * fills and sends the whole buffer, even if the follower has asked for fewer bytes.
      */
     private static final String READ_BUFFER = "jraft.byte_buf.size";
 
-    /** The size of the chunks in which a follower fetches a snapshot. */
-    private static final int SNAPSHOT_CHUNK_BYTES = 128 << 10;
+    /**
+     * The size of the chunks in which this node sends a snapshot. Each chunk costs a round trip. A
+     * larger chunk would delay heartbeats for longer than a full batch of log entries does.
+     *
+     * <p>Followers still ask for JRaft's default of 128 KiB. A leader of release 0.5.0 would be
+     * much slower with larger requests, because it copies its buffer after each KiB.
+     */
+    private static final int SNAPSHOT_CHUNK_BYTES = 512 << 10;
 
     private static final int PROPOSALS_MAX = 1 << 10;
     private static final int SENDERS = 2;
@@ -434,6 +440,5 @@ public final class RaftMember implements AutoCloseable {
         raft.setSync(true);
         raft.setSyncMeta(true);
         raft.setDisruptorBufferSize(PROPOSALS_MAX);
-        raft.setMaxByteCountPerRpc(SNAPSHOT_CHUNK_BYTES);
     }
 }
