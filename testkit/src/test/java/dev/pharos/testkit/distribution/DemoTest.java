@@ -122,7 +122,8 @@ final class DemoTest {
                             seen -> !seen.contains("unconfirmed"));
             press(demo, output, "kk", "stays a candidate: .*unreachable");
             press(demo, output, "k", "no leader to kill");
-            assertThat(press(demo, output, "r", "leader \\d+, term \\d+ . 3/3 nodes .*failed"))
+            press(demo, output, "r", "1/3 nodes . 2 starting");
+            assertThat(press(demo, output, "", "leader \\d+, term \\d+ . 3/3 nodes .*failed"))
                     .endsWith(" 0 failed");
             demo.getOutputStream().close();
             await().ignoreExceptions()

@@ -142,6 +142,12 @@ final class DemoKeys {
                 new Phrase("{up}/{all} nodes")
                         .with("up", answering.size())
                         .with("all", nodes.size()));
+        // A starting node votes before it answers, so a leader can appear with few nodes.
+        List<DemoNode> up = answering.stream().map(DemoNode.Status::node).toList();
+        long starting = nodes.stream().filter(one -> one.isStarting() && !up.contains(one)).count();
+        if (starting > 0) {
+            state.add(new Phrase("{count} starting").with("count", starting));
+        }
         if (relays.getFirst().isCut()) {
             state.add(new Phrase("shop cut off"));
         }
