@@ -45,11 +45,7 @@ import java.util.concurrent.Executor;
 
 /** Dispatches each gRPC request of a 2.x or 3.x client to the handler for its type. */
 public final class RpcDispatcher implements PayloadHandler, SilentConnections {
-    /**
-     * The value of the connection label {@code module} for a naming client. A connection without
-     * that label also counts as a naming client.
-     */
-
+    /** The value of the connection label {@code module} for a client of locks. */
     private static final String LOCK = "lock";
 
     private final Map<String, Answerer> table = new HashMap<>();

@@ -33,7 +33,10 @@ public interface ClientConnection {
 
         public static final Setup NONE = new Setup("", "", "", Map.of(), Optional.empty());
 
-        /** Returns whether the client uses this connection for service discovery. */
+        /**
+         * Returns whether the client uses this connection for service discovery. A connection
+         * without the label {@code module} also counts.
+         */
         public boolean isNaming() {
             return labels.getOrDefault("module", "naming").equals("naming");
         }
