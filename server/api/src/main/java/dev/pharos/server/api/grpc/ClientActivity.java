@@ -43,6 +43,10 @@ final class ClientActivity {
     private volatile long patienceNanos;
     private long checkIntervalNanos = CHECK_INTERVAL_MAX;
     private boolean sendsHealthChecks;
+
+    /** Whether two messages have ever been further apart than the health checks of an SDK. */
+    private boolean hasLeftLongGap;
+
     private boolean wasHealthCheck;
     private long interruptedNanos;
     private long goodbyeNanos;
@@ -60,7 +64,7 @@ final class ClientActivity {
         this.heardNanos = nowNanos;
         this.healthCheckNanos = nowNanos;
         this.redirectedNanos = nowNanos - MOVE_MAX;
-        this.patienceNanos = idleCheckNanos + TOLERANCE;
+        this.patienceNanos = patience();
         this.interruptedNanos = nowNanos - CONSEQUENCE;
         this.goodbyeNanos = nowNanos - CONSEQUENCE;
     }
@@ -86,20 +90,37 @@ final class ClientActivity {
             healthCheckNanos = nowNanos;
         }
         long gap = nowNanos - heardNanos;
-        if (gap > usualGap() + TOLERANCE) {
+        if (isInterrupted(nowNanos)) {
             interruptedNanos = nowNanos;
         }
+        hasLeftLongGap |= gap > CHECK_INTERVAL_MAX + TOLERANCE;
         if (isHealthCheck && wasHealthCheck) {
             checkIntervalNanos = Math.clamp(gap, CHECK_INTERVAL_MIN, CHECK_INTERVAL_MAX);
         }
         wasHealthCheck = isHealthCheck;
         heardNanos = nowNanos;
-        patienceNanos = usualGap() + TOLERANCE;
+        patienceNanos = patience();
     }
 
-    private long usualGap() {
+    /**
+     * Returns the time after which silence is unusual. Expects health checks from a new client too,
+     * so that the node notices a fault that begins before the first health check.
+     */
+    private long patience() {
+        return usualGap(sendsHealthChecks || !hasLeftLongGap) + TOLERANCE;
+    }
+
+    /**
+     * Returns whether a message is certainly missing. Expects health checks only from a client that
+     * has sent some, so that the shutdown of another client does not look like a reconnect.
+     */
+    private boolean isInterrupted(long nowNanos) {
+        return nowNanos - heardNanos > usualGap(sendsHealthChecks) + TOLERANCE;
+    }
+
+    private long usualGap(boolean expectsHealthChecks) {
         long untilCheck = wasHealthCheck ? checkIntervalNanos : CHECK_INTERVAL_MAX;
-        return sendsHealthChecks ? Math.min(untilCheck, idleCheckNanos) : idleCheckNanos;
+        return expectsHealthChecks ? Math.min(untilCheck, idleCheckNanos) : idleCheckNanos;
     }
 
     /** Records that the client has ended its push stream, or has sent a GOAWAY frame. */
@@ -139,8 +160,7 @@ final class ClientActivity {
     /** Classifies a close that the client or a proxy has made. */
     ConnectionEnd classifyClose(long nowNanos) {
         boolean isOrderly = nowNanos - goodbyeNanos < CONSEQUENCE;
-        if (nowNanos - interruptedNanos < CONSEQUENCE
-                || (isOrderly && isUnusuallySilent(nowNanos))) {
+        if (nowNanos - interruptedNanos < CONSEQUENCE || (isOrderly && isInterrupted(nowNanos))) {
             return ConnectionEnd.REPLACED;
         }
         return isOrderly ? ConnectionEnd.ORDERLY : ConnectionEnd.BROKEN;

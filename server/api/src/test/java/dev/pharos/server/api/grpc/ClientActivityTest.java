@@ -25,10 +25,25 @@ final class ClientActivityTest {
     }
 
     @Test
+    void noticesThatTheFirstHealthCheckIsMissing() {
+        activity.recordRequest(false, second(1));
+        assertThat(activity.isUnusuallySilent(second(13))).isFalse();
+        assertThat(activity.isUnusuallySilent(second(14))).isTrue();
+    }
+
+    @Test
     void acceptsLongSilenceFromAClientWithoutHealthChecks() {
         activity.recordRequest(false, second(1));
-        assertThat(activity.isUnusuallySilent(second(22))).isFalse();
-        assertThat(activity.isUnusuallySilent(second(24))).isTrue();
+        activity.recordMessage(second(21));
+        assertThat(activity.isUnusuallySilent(second(42))).isFalse();
+        assertThat(activity.isUnusuallySilent(second(44))).isTrue();
+    }
+
+    @Test
+    void noticesTheShutdownOfAClientWithoutHealthChecks() {
+        activity.recordRequest(false, second(1));
+        activity.recordGoodbye(second(18));
+        assertThat(activity.classifyClose(second(18))).isEqualTo(ConnectionEnd.ORDERLY);
     }
 
     @Test

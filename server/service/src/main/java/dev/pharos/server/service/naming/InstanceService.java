@@ -84,14 +84,32 @@ public final class InstanceService {
         this.ids = new InstanceIdGenerator(runtime, stateMachine);
     }
 
-    /** Registers an instance. The client of an ephemeral instance must then send heartbeats. */
+    /**
+     * Registers an instance. The client of an ephemeral instance must then send heartbeats. The
+     * registration of an SDK counts as its first heartbeat.
+     */
     public CompletionStage<Void> register(Caller caller, ServiceName service, Instance instance) {
+        return registerAddress(caller, service, instance, caller.isSdk());
+    }
+
+    /**
+     * Registers an instance that belongs to no connection.
+     *
+     * @param countsAsHeartbeat whether to record a heartbeat too. The silence of a client is
+     *     evidence of a fault only after its first heartbeat (decision 0038).
+     */
+    private CompletionStage<Void> registerAddress(
+            Caller caller, ServiceName service, Instance instance, boolean countsAsHeartbeat) {
         writer.requireWrite(caller, service);
         if (!instance.ephemeral()) {
             return persist(caller, service, instance);
         }
         ClientId client = ClientId.address(instance.ip(), instance.port(), true);
-        return register(caller, service, client, List.of(instance), true);
+        CompletionStage<Void> done = register(caller, service, client, List.of(instance), true);
+        // An unhealthy instance is not renewed, because a heartbeat would make it healthy.
+        return countsAsHeartbeat && instance.healthy()
+                ? done.thenRun(() -> renew(service, instance))
+                : done;
     }
 
     /**
@@ -449,7 +467,7 @@ public final class InstanceService {
         if (heartbeat.instance().isEmpty()) {
             return CompletableFuture.completedStage(answer(false, known));
         }
-        return register(caller, service, heartbeat.instance().get())
+        return registerAddress(caller, service, heartbeat.instance().get(), true)
                 .thenApply(_ -> answer(true, heartbeat.instance()));
     }
 
