@@ -45,7 +45,10 @@ final class ClientContact {
     /** The client's node, if the registration came from another node. */
     NodeId home = UNKNOWN_NODE;
 
-    /** Whether the client has registered over HTTP and has never sent a heartbeat. */
+    /**
+     * Whether the client has registered over HTTP and has never sent a heartbeat. A registration by
+     * an SDK counts as a heartbeat.
+     */
     boolean isOneOff;
 
     /** Not null while this node keeps the instances beyond their usual timeout. */

@@ -2,6 +2,7 @@ package dev.pharos.server.api.grpc;
 
 import dev.pharos.core.naming.ConnectionEnd;
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /**
  * Follows the messages of one client, to tell when the client is unusually silent, and why it has
@@ -44,8 +45,8 @@ final class ClientActivity {
     private long checkIntervalNanos = CHECK_INTERVAL_MAX;
     private boolean sendsHealthChecks;
 
-    /** Whether two messages have ever been further apart than the health checks of an SDK. */
-    private boolean hasLeftLongGap;
+    /** The end of the last silence that was too long for a client with health checks. */
+    private OptionalLong longGapEndNanos = OptionalLong.empty();
 
     private boolean wasHealthCheck;
     private long interruptedNanos;
@@ -88,12 +89,16 @@ final class ClientActivity {
         if (isHealthCheck) {
             sendsHealthChecks = true;
             healthCheckNanos = nowNanos;
+            // The health check proves that an earlier long silence was an interruption.
+            interruptedNanos = longGapEndNanos.orElse(interruptedNanos);
         }
         long gap = nowNanos - heardNanos;
         if (isInterrupted(nowNanos)) {
             interruptedNanos = nowNanos;
         }
-        hasLeftLongGap |= gap > CHECK_INTERVAL_MAX + TOLERANCE;
+        if (gap > usualGap(true) + TOLERANCE) {
+            longGapEndNanos = OptionalLong.of(nowNanos);
+        }
         if (isHealthCheck && wasHealthCheck) {
             checkIntervalNanos = Math.clamp(gap, CHECK_INTERVAL_MIN, CHECK_INTERVAL_MAX);
         }
@@ -107,12 +112,12 @@ final class ClientActivity {
      * so that the node notices a fault that begins before the first health check.
      */
     private long patience() {
-        return usualGap(sendsHealthChecks || !hasLeftLongGap) + TOLERANCE;
+        return usualGap(sendsHealthChecks || longGapEndNanos.isEmpty()) + TOLERANCE;
     }
 
     /**
-     * Returns whether a message is certainly missing. Expects health checks only from a client that
-     * has sent some, so that the shutdown of another client does not look like a reconnect.
+     * Returns whether a message is certainly missing. A client that has never sent a health check
+     * may be silent for longer. Otherwise its shutdown would look like a reconnect.
      */
     private boolean isInterrupted(long nowNanos) {
         return nowNanos - heardNanos > usualGap(sendsHealthChecks) + TOLERANCE;

@@ -79,6 +79,15 @@ final class ClientActivityTest {
     }
 
     @Test
+    void noticesAnInterruptionBeforeTheFirstHealthCheck() {
+        activity.recordRequest(false, second(1));
+        activity.recordRequest(false, second(19));
+        checksAt(19);
+        activity.recordGoodbye(second(20));
+        assertThat(activity.classifyClose(second(20))).isEqualTo(ConnectionEnd.REPLACED);
+    }
+
+    @Test
     void doesNotWaitForAFrozenClientThatIsKilled() {
         checksAt(5, 10);
         assertThat(activity.classifyClose(second(30))).isEqualTo(ConnectionEnd.BROKEN);

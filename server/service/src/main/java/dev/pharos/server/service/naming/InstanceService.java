@@ -85,8 +85,8 @@ public final class InstanceService {
     }
 
     /**
-     * Registers an instance. The client of an ephemeral instance must then send heartbeats. The
-     * registration of an SDK counts as its first heartbeat.
+     * Registers an instance. The client of an ephemeral instance must then send heartbeats. If an
+     * SDK registers a healthy instance, the registration counts as the first heartbeat.
      */
     public CompletionStage<Void> register(Caller caller, ServiceName service, Instance instance) {
         return registerAddress(caller, service, instance, caller.isSdk());
@@ -105,11 +105,14 @@ public final class InstanceService {
             return persist(caller, service, instance);
         }
         ClientId client = ClientId.address(instance.ip(), instance.port(), true);
+        // Renews only a new, healthy instance. A repeated registration is already a heartbeat, and
+        // a heartbeat would make an unhealthy instance healthy.
+        boolean needsRenewal =
+                countsAsHeartbeat
+                        && instance.healthy()
+                        && findCurrent(service, instance).map(CopyMark::isCopy).orElse(true);
         CompletionStage<Void> done = register(caller, service, client, List.of(instance), true);
-        // An unhealthy instance is not renewed, because a heartbeat would make it healthy.
-        return countsAsHeartbeat && instance.healthy()
-                ? done.thenRun(() -> renew(service, instance))
-                : done;
+        return needsRenewal ? done.thenRun(() -> renew(service, instance)) : done;
     }
 
     /**
