@@ -142,7 +142,8 @@ final class DemoKeys {
                 new Phrase("{up}/{all} nodes")
                         .with("up", answering.size())
                         .with("all", nodes.size()));
-        // A starting node votes before it answers, so a leader can appear with few nodes.
+        // A starting node votes before it answers status requests. So the line can show a leader
+        // while only one node is up.
         List<DemoNode> up = answering.stream().map(DemoNode.Status::node).toList();
         long starting = nodes.stream().filter(one -> one.isStarting() && !up.contains(one)).count();
         if (starting > 0) {

@@ -68,8 +68,8 @@ public final class RaftMember implements AutoCloseable {
      * The size of the chunks in which this node sends a snapshot. Each chunk costs a round trip. A
      * larger chunk would delay heartbeats for longer than a full batch of log entries does.
      *
-     * <p>Followers still ask for JRaft's default of 128 KiB. A leader of release 0.5.0 would be
-     * much slower with larger requests, because it copies its buffer after each KiB.
+     * <p>Followers still ask for JRaft's default of 128 KiB, but this node sends a full chunk.
+     * Larger requests would slow down a 0.5.0 leader, which copies its buffer after each KiB.
      */
     private static final int SNAPSHOT_CHUNK_BYTES = 512 << 10;
 
