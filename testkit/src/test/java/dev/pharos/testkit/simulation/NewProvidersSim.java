@@ -55,7 +55,7 @@ final class NewProvidersSim {
     void keepsProvidersThatAHeartbeatHasRegistered() {
         for (Instance provider : PROVIDERS) {
             var heartbeat = new HeartbeatRequest(provider.address(), Optional.of(provider));
-            var _ = service().heartbeat(SCRIPT, SHOP, heartbeat);
+            var _ = service().heartbeat(SDK, SHOP, heartbeat);
         }
         assertAllStayCallable();
     }

@@ -86,20 +86,10 @@ public final class InstanceService {
 
     /**
      * Registers an instance. The client of an ephemeral instance must then send heartbeats. If an
-     * SDK registers a healthy instance, the registration counts as the first heartbeat.
+     * SDK registers a healthy instance, the registration counts as the first heartbeat. So the
+     * instance is protected even if a fault begins at once (decision 0038).
      */
     public CompletionStage<Void> register(Caller caller, ServiceName service, Instance instance) {
-        return registerAddress(caller, service, instance, caller.isSdk());
-    }
-
-    /**
-     * Registers an instance that belongs to no connection.
-     *
-     * @param countsAsHeartbeat whether to record a heartbeat too. The silence of a client is
-     *     evidence of a fault only after its first heartbeat (decision 0038).
-     */
-    private CompletionStage<Void> registerAddress(
-            Caller caller, ServiceName service, Instance instance, boolean countsAsHeartbeat) {
         writer.requireWrite(caller, service);
         if (!instance.ephemeral()) {
             return persist(caller, service, instance);
@@ -108,7 +98,7 @@ public final class InstanceService {
         // Renews only a new, healthy instance. A repeated registration is already a heartbeat, and
         // a heartbeat would make an unhealthy instance healthy.
         boolean needsRenewal =
-                countsAsHeartbeat
+                caller.isSdk()
                         && instance.healthy()
                         && findCurrent(service, instance).map(CopyMark::isCopy).orElse(true);
         CompletionStage<Void> done = register(caller, service, client, List.of(instance), true);
@@ -470,7 +460,7 @@ public final class InstanceService {
         if (heartbeat.instance().isEmpty()) {
             return CompletableFuture.completedStage(answer(false, known));
         }
-        return registerAddress(caller, service, heartbeat.instance().get(), true)
+        return register(caller, service, heartbeat.instance().get())
                 .thenApply(_ -> answer(true, heartbeat.instance()));
     }
 
