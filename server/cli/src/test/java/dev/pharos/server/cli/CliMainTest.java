@@ -356,6 +356,16 @@ final class CliMainTest {
     }
 
     @Test
+    void findsTheNodeListInARelativeHome() throws IOException {
+        Path home = Path.of("target", "relative-home");
+        Path conf = Files.createDirectories(home.resolve("conf"));
+        Files.writeString(conf.resolve("cluster.conf"), "127.0.0.1:8850\n");
+
+        ProcessResult result = run("settings", "-m", "cluster", "--home", home.toString());
+        assertThat(result.out()).as(result.err()).contains("\nnodes: 127.0.0.1:8850; from ");
+    }
+
+    @Test
     void settingsExitsWithOneWhenANodeWouldNotStart() throws IOException {
         Path list = Files.writeString(folder.resolve("list.conf"), "10.0.0.1\n10.0.0.2:x\n");
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
 /**
@@ -51,6 +52,7 @@ public final class StartOptions {
 
     @Option(
             names = "--home",
+            converter = AbsolutePath.class,
             paramLabel = "DIR",
             description = "The node's home folder, which contains conf, data and logs.")
     private Path home = Path.of(System.getProperty(LoadedSettings.HOME, ""));
@@ -61,6 +63,14 @@ public final class StartOptions {
      */
     @Option(names = "--script", hidden = true)
     private Optional<String> script = Optional.empty();
+
+    /** Makes a path absolute, because the relative paths in settings are resolved against it. */
+    static final class AbsolutePath implements ITypeConverter<Path> {
+        @Override
+        public Path convert(String typed) {
+            return Path.of(typed).toAbsolutePath();
+        }
+    }
 
     public Path data() {
         return data.orElseGet(DataFolderOption::defaultPath);
