@@ -3,6 +3,7 @@ package dev.pharos.testkit.simulation;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.fixtures.VirtualTime;
 import dev.pharos.server.spi.cluster.PeerNetwork;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,6 +31,7 @@ public final class SimulatedNetwork {
     private final Map<NodeId, Station> stations = new TreeMap<>();
     private final Map<Way, Line> lines = new HashMap<>();
     private final Map<Way, Cut> cuts = new HashMap<>();
+    private final List<Request> requestsInTransit = new ArrayList<>();
 
     /**
      * Reliability of the network.
@@ -49,6 +51,8 @@ public final class SimulatedNetwork {
          */
         CLOSED
     }
+
+    private record Request(String text, long arrivalNanos) {}
 
     private record Way(NodeId from, NodeId to) {
         Way back() {
@@ -151,6 +155,12 @@ public final class SimulatedNetwork {
             dial(way);
             dial(way.back());
         }
+    }
+
+    /** Returns whether a request that contains this text has been sent and has not arrived yet. */
+    boolean hasRequestInTransit(String text) {
+        return requestsInTransit.stream()
+                .anyMatch(one -> one.arrivalNanos() >= time.nanos() && one.text().contains(text));
     }
 
     private Duration noticed(boolean noticedSoon) {
@@ -279,6 +289,9 @@ public final class SimulatedNetwork {
                                     .whenComplete(
                                             (answer, failure) ->
                                                     answered(way, reply, answer, failure)));
+            requestsInTransit.removeIf(one -> one.arrivalNanos() < time.nanos());
+            String text = new String(message, StandardCharsets.ISO_8859_1);
+            requestsInTransit.add(new Request(text, line(way).lastNanos));
             time.after(
                     timeout,
                     () -> {
