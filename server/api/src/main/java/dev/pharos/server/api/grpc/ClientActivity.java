@@ -116,8 +116,8 @@ final class ClientActivity {
     }
 
     /**
-     * Returns whether a message is certainly missing. A client that has never sent a health check
-     * may be silent for longer. Otherwise its shutdown would look like a reconnect.
+     * Returns whether a message is certainly missing. A client without health checks gets a longer
+     * limit, so that its shutdown is not mistaken for a reconnect.
      */
     private boolean isInterrupted(long nowNanos) {
         return nowNanos - heardNanos > usualGap(sendsHealthChecks) + TOLERANCE;

@@ -95,8 +95,9 @@ public final class InstanceService {
             return persist(caller, service, instance);
         }
         ClientId client = ClientId.address(instance.ip(), instance.port(), true);
-        // Renews only a new, healthy instance. A repeated registration is already a heartbeat, and
-        // a heartbeat would make an unhealthy instance healthy.
+        // Skips a known instance, because a second heartbeat would hide the client's real interval.
+        // A link's copy belongs to another client, so it does not count as known. Skips an
+        // unhealthy instance, because a heartbeat would make it healthy.
         boolean needsRenewal =
                 caller.isSdk()
                         && instance.healthy()
