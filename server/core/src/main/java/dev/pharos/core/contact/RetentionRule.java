@@ -13,6 +13,9 @@ public record RetentionRule(long maxMillis) {
     /** How long a node waits after a broken connection, to see whether others break too. */
     private static final long BROKEN_MILLIS = 450;
 
+    /** The longest wait for slow nodes to report their broken connections. */
+    public static final long REPORTS_MILLIS = 5_000;
+
     /** The time for a reconnecting Java client to register again, which it tries every 3 s. */
     public static final long RECONNECT_MILLIS = 6_000;
 
@@ -63,7 +66,8 @@ public record RetentionRule(long maxMillis) {
     public boolean needsProbe(Evidence evidence, long nowMillis) {
         return (suspectsFault(evidence)
                         || awaitsRedo(evidence, nowMillis)
-                        || mayReturnLate(evidence, nowMillis))
+                        || mayReturnLate(evidence, nowMillis)
+                        || awaitsReports(evidence, nowMillis))
                 && (nowMillis >= evidence.dueMillis()
                         || evidence.cause() == LossCause.CONNECTION_BROKE);
     }
@@ -85,7 +89,9 @@ public record RetentionRule(long maxMillis) {
         if (!verdict.keepsListed() && mayReturnLate(evidence, nowMillis) && mayAccept(port)) {
             return port == PortState.PENDING ? Verdict.UNDECIDED : Verdict.NOT_DUE;
         }
-        return verdict;
+        return !verdict.keepsListed() && awaitsReports(evidence, nowMillis)
+                ? Verdict.UNDECIDED
+                : verdict;
     }
 
     private Verdict judgeOverdue(Evidence evidence, PortState port, long overdueMillis) {
@@ -125,6 +131,14 @@ public record RetentionRule(long maxMillis) {
         return isReturning
                 && nowMillis - evidence.dueMillis()
                         < Math.min(evidence.redoDelayMillis(), maxMillis);
+    }
+
+    /** Returns whether the verdict is due, but the reports of slow nodes could still change it. */
+    private boolean awaitsReports(Evidence evidence, long nowMillis) {
+        long overdueMillis = nowMillis - evidence.dueMillis();
+        return evidence.lacksReports()
+                && overdueMillis >= 0
+                && overdueMillis < Math.min(REPORTS_MILLIS - BROKEN_MILLIS, maxMillis);
     }
 
     /** Returns whether a fault of a node, a proxy or the network could explain the loss. */

@@ -55,6 +55,9 @@ public final class ExpiryCheck {
     private boolean isUndecided;
     private long noRemovalUntilMillis = Long.MIN_VALUE;
 
+    /** See {@link #recordReports}. A standalone node needs no reports. */
+    private long reportedUntilMillis = Long.MAX_VALUE;
+
     private record Place(ServiceName service, Instance.Address address) {}
 
     private record Change(LostRegistration lost, Verdict verdict) {}
@@ -80,6 +83,21 @@ public final class ExpiryCheck {
     /** See {@link LossCensus#recordNodeStop}. */
     public void recordNodeStop(long nowMillis) {
         census.recordNodeStop(nowMillis);
+    }
+
+    /** Records that the other nodes have reported the connections that broke until this time. */
+    public void recordReports(long untilMillis) {
+        reportedUntilMillis = untilMillis;
+    }
+
+    /** Returns whether the last check has found a loss for which it needs newer reports. */
+    public boolean needsReports() {
+        return lost.stream().anyMatch(one -> one.isJudgedHere() && lacksReports(one.loss()));
+    }
+
+    private boolean lacksReports(Loss loss) {
+        return loss.cause() == LossCause.CONNECTION_BROKE
+                && loss.sinceMillis() > reportedUntilMillis;
     }
 
     public PortProbes probes() {
@@ -256,6 +274,7 @@ public final class ExpiryCheck {
                         contact.redoDelayMillis,
                         partitions.explaining(one.loss(), nowMillis),
                         census.extent(one.client(), affected, counts::fleet, nowMillis),
+                        lacksReports(one.loss()),
                         service.confirmed(),
                         service.callable());
         boolean isProbed = !contact.isOneOff && rule.needsProbe(evidence, nowMillis);

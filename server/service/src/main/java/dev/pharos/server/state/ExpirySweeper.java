@@ -48,6 +48,7 @@ final class ExpirySweeper implements UnconfirmedInstances {
     private final SuspensionDetector suspensions;
     private boolean isGraceProlonged;
     private long lastCheckMillis;
+    private final AtomicBoolean isAwaitingReports = new AtomicBoolean();
     private final AtomicBoolean isHurrying = new AtomicBoolean();
     private volatile boolean isStarted;
     private volatile Optional<InstanceProber> prober = Optional.empty();
@@ -187,6 +188,18 @@ final class ExpirySweeper implements UnconfirmedInstances {
             connections.ifPresent(open -> open.closeReplaced(replaced));
         }
         logProlongedGrace(nowMillis);
+        if (state.expiry().needsReports() && isAwaitingReports.compareAndSet(false, true)) {
+            awaitReports(nowMillis);
+        }
+    }
+
+    /** Waits for the writes with which the other nodes report their broken connections. */
+    private void awaitReports(long nowMillis) {
+        var _ =
+                replica.awaitWritesOfPeers()
+                        .thenCompose(
+                                _ -> queue.postVoid(() -> state.expiry().recordReports(nowMillis)))
+                        .whenComplete((_, _) -> isAwaitingReports.set(false));
     }
 
     private void probe(Endpoint at) {

@@ -60,6 +60,8 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     private volatile Consumer<List<Delta>> writeListener = _ -> {};
 
     private volatile Consumer<List<SilentClient>> silenceListener = _ -> {};
+    private volatile Supplier<CompletionStage<Void>> writeBarrier =
+            () -> CompletableFuture.completedStage(null);
     private Optional<LiveNodes> lastLiveNodes = Optional.empty();
 
     private final ReplicatedNamingState replicated;
@@ -314,6 +316,17 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     @Override
     public void onSilence(Consumer<List<SilentClient>> listener) {
         this.silenceListener = listener;
+    }
+
+    @Override
+    public void setWriteBarrier(Supplier<CompletionStage<Void>> barrier) {
+        this.writeBarrier = barrier;
+        long now = runtime.steadyMillis();
+        var _ = queue.postVoid(() -> state.expiry().recordReports(now));
+    }
+
+    CompletionStage<Void> awaitWritesOfPeers() {
+        return writeBarrier.get();
     }
 
     void reportSilence(List<SilentClient> clients) {

@@ -10,7 +10,6 @@ import dev.pharos.core.naming.SilentClient;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.Digest;
 import dev.pharos.core.replication.LiveNodes;
-import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.core.replication.RegistrationKey;
 import dev.pharos.core.replication.RendezvousHash;
 import dev.pharos.core.replication.ReplicatedNamingState.AppliedCommand;
@@ -181,6 +180,8 @@ public final class EphemeralReplication implements AutoCloseable {
     private CompletionStage<Void> begin() {
         state.onWrites(broadcaster::add);
         state.onSilence(clients -> loop.execute(() -> reportSilence(clients)));
+        var barrier = new WriteBarrier(runtime, state, loop, peers::ids, this::exchangeReports);
+        state.setWriteBarrier(barrier::await);
         network.handle(Topic.REPLICATION, this::receive);
         network.addListener((node, reached) -> loop.execute(() -> reach(node, reached)));
         loop.execute(
@@ -353,24 +354,31 @@ public final class EphemeralReplication implements AutoCloseable {
     private void compare(ReplicationPeer peer) {
         if (network.reaches(peer.id)) {
             peer.comparing++;
-            // Send the report on the event loop that also sends this node's writes, so that the
-            // report cannot overtake them. If the report arrived first, the peer would think that
-            // the writes were lost.
-            var _ = report(peer.id).thenAcceptAsync(mine -> ask(peer, mine), loop);
+            var _ =
+                    exchangeReports(peer.id, COMPARE_INTERVAL)
+                            .thenCompose(theirs -> compareWith(peer, theirs))
+                            .whenComplete((_, failure) -> comparisonEnded(peer, failure));
         }
     }
 
-    private void ask(ReplicationPeer peer, Report mine) {
-        byte[] message = Kind.REPORT.message(ReplicationMessages.REPORT, mine);
-
-        var answer = network.request(peer.id, Topic.REPLICATION, message, COMPARE_INTERVAL);
-        var _ =
-                answer.thenComposeAsync(bytes -> compareWith(peer, bytes), receiving)
-                        .whenComplete((_, failure) -> comparisonEnded(peer, failure));
+    /** Sends this node's report to a peer, and returns the peer's report. */
+    private CompletionStage<Report> exchangeReports(NodeId peer, Duration timeout) {
+        // Send the report on the event loop that also sends this node's writes, so that the report
+        // cannot overtake them. If the report arrived first, the peer would think that the writes
+        // were lost.
+        return report(peer)
+                .thenComposeAsync(mine -> send(peer, mine, timeout), loop)
+                .thenApplyAsync(
+                        answer -> ReplicationMessages.REPORT.decode(ByteBuffer.wrap(answer)),
+                        receiving);
     }
 
-    private CompletionStage<Void> compareWith(ReplicationPeer peer, byte[] answer) {
-        Report theirs = ReplicationMessages.REPORT.decode(ByteBuffer.wrap(answer));
+    private CompletionStage<byte[]> send(NodeId peer, Report mine, Duration timeout) {
+        byte[] message = Kind.REPORT.message(ReplicationMessages.REPORT, mine);
+        return network.request(peer, Topic.REPLICATION, message, timeout);
+    }
+
+    private CompletionStage<Void> compareWith(ReplicationPeer peer, Report theirs) {
         return state.digest().thenAccept(mine -> compared(peer, mine, theirs));
     }
 
@@ -512,8 +520,7 @@ public final class EphemeralReplication implements AutoCloseable {
         ReplicationPeer peer = peers.get(from);
         applyReport(peer, theirs);
         peer.recordComparison(mine, theirs.digest());
-        NodeIncarnation incarnation = theirs.incarnation();
-        if (mine.versions().upTo(incarnation) < theirs.digest().versions().upTo(incarnation)) {
+        if (!theirs.isCoveredBy(mine)) {
             fetch(peer);
         }
         updateLiveNodes();

@@ -95,7 +95,12 @@ final class ReplicationMessages {
             boolean reaches,
             Digest digest,
             long refMillis,
-            List<HeardNode> heardNodes) {}
+            List<HeardNode> heardNodes) {
+        /** Returns whether another node has all writes that the sender had made. */
+        boolean isCoveredBy(Digest other) {
+            return other.versions().upTo(incarnation) >= digest.versions().upTo(incarnation);
+        }
+    }
 
     /**
      * Another node that the sender of a report can reach.

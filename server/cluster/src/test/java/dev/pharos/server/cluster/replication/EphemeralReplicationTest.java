@@ -41,6 +41,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -392,6 +393,9 @@ final class EphemeralReplicationTest {
 
         @Override
         public void onSilence(Consumer<List<SilentClient>> listener) {}
+
+        @Override
+        public void setWriteBarrier(Supplier<CompletionStage<Void>> barrier) {}
 
         @Override
         public void acceptSilence(List<SilentClient> clients) {}

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * This node's replica of the ephemeral instances. There is no leader: every replica accepts writes.
@@ -111,6 +112,12 @@ public interface EphemeralReplica {
      * any.
      */
     void onSilence(Consumer<List<SilentClient>> listener);
+
+    /**
+     * Sets the barrier that this node passes before it judges a broken connection. The barrier's
+     * stage completes when this node has the latest writes of the other nodes, or has given up.
+     */
+    void setWriteBarrier(Supplier<CompletionStage<Void>> barrier);
 
     /** Records the silent clients that another node has reported. */
     void acceptSilence(List<SilentClient> clients);

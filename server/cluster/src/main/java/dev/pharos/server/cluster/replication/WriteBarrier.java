@@ -1,0 +1,78 @@
+package dev.pharos.server.cluster.replication;
+
+import dev.pharos.core.contact.RetentionRule;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.replication.ReplicationMessages.Report;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.naming.EphemeralReplica;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+/**
+ * Waits until this node has the latest writes of its peers. If a proxy fails, a busy peer reports
+ * its broken connections late. Without these writes, this node would take its own broken connection
+ * for the death of a single provider.
+ *
+ * @param loop the event loop on which {@code peers} may be called
+ * @param exchange asks a peer for its report, with a timeout
+ */
+record WriteBarrier(
+        NodeRuntime runtime,
+        EphemeralReplica state,
+        Executor loop,
+        Supplier<Set<NodeId>> peers,
+        BiFunction<NodeId, Duration, CompletionStage<Report>> exchange) {
+    private static final Duration TIMEOUT = Duration.ofMillis(RetentionRule.REPORTS_MILLIS);
+
+    /**
+     * The pause between the two requests to a peer. A peer that wakes from a stall can answer the
+     * first request before it has noticed its broken connections.
+     */
+    private static final Duration PAUSE = Duration.ofMillis(150);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(40);
+
+    /** Returns a stage that never fails. It does not wait for a peer that cannot be reached. */
+    CompletionStage<Void> await() {
+        return CompletableFuture.supplyAsync(this::askAll, loop).thenCompose(all -> all);
+    }
+
+    private CompletionStage<Void> askAll() {
+        return CompletableFuture.allOf(
+                peers.get().stream()
+                        .map(peer -> ask(peer).toCompletableFuture())
+                        .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private CompletionStage<Void> ask(NodeId peer) {
+        long deadlineMillis = runtime.steadyMillis() + TIMEOUT.toMillis();
+        return exchange.apply(peer, TIMEOUT)
+                .thenCompose(_ -> after(PAUSE))
+                .thenCompose(_ -> exchange.apply(peer, TIMEOUT))
+                .thenCompose(theirs -> awaitWrites(theirs, deadlineMillis))
+                .exceptionally(_ -> null);
+    }
+
+    /** Waits for the writes that a report counts, because they use another connection. */
+    private CompletionStage<Void> awaitWrites(Report theirs, long deadlineMillis) {
+        return state.digest()
+                .thenCompose(
+                        mine ->
+                                theirs.isCoveredBy(mine) || runtime.steadyMillis() >= deadlineMillis
+                                        ? CompletableFuture.completedStage(null)
+                                        : after(POLL_INTERVAL)
+                                                .thenCompose(
+                                                        _ -> awaitWrites(theirs, deadlineMillis)));
+    }
+
+    private CompletionStage<Void> after(Duration delay) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        runtime.after(delay, loop, () -> done.complete(null));
+        return done;
+    }
+}
