@@ -85,7 +85,7 @@ public final class ExpiryCheck {
         census.recordNodeStop(nowMillis);
     }
 
-    /** Records that the other nodes have reported the connections that broke until this time. */
+    /** Records that the losses up to this time need no further wait for other nodes. */
     public void recordReports(long untilMillis) {
         reportedUntilMillis = untilMillis;
     }

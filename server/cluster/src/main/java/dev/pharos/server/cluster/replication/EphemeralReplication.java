@@ -180,7 +180,9 @@ public final class EphemeralReplication implements AutoCloseable {
     private CompletionStage<Void> begin() {
         state.onWrites(broadcaster::add);
         state.onSilence(clients -> loop.execute(() -> reportSilence(clients)));
-        var barrier = new WriteBarrier(runtime, state, loop, peers::ids, this::exchangeReports);
+        var barrier =
+                new WriteBarrier(
+                        runtime, state, loop, peers::ids, network::reaches, this::exchangeReports);
         state.setWriteBarrier(barrier::await);
         network.handle(Topic.REPLICATION, this::receive);
         network.addListener((node, reached) -> loop.execute(() -> reach(node, reached)));

@@ -96,7 +96,7 @@ final class ReplicationMessages {
             Digest digest,
             long refMillis,
             List<HeardNode> heardNodes) {
-        /** Returns whether another node has all writes that the sender had made. */
+        /** Returns whether {@code other} includes all of the sender's own writes. */
         boolean isCoveredBy(Digest other) {
             return other.versions().upTo(incarnation) >= digest.versions().upTo(incarnation);
         }

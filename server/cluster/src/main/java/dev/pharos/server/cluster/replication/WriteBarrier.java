@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -26,6 +27,7 @@ record WriteBarrier(
         EphemeralReplica state,
         Executor loop,
         Supplier<Set<NodeId>> peers,
+        Predicate<NodeId> isReachable,
         BiFunction<NodeId, Duration, CompletionStage<Report>> exchange) {
     private static final Duration TIMEOUT = Duration.ofMillis(RetentionRule.REPORTS_MILLIS);
 
@@ -43,22 +45,29 @@ record WriteBarrier(
     }
 
     private CompletionStage<Void> askAll() {
+        long deadlineMillis = runtime.steadyMillis() + TIMEOUT.toMillis();
         return CompletableFuture.allOf(
                 peers.get().stream()
-                        .map(peer -> ask(peer).toCompletableFuture())
+                        .map(peer -> ask(peer, deadlineMillis).toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new));
     }
 
-    private CompletionStage<Void> ask(NodeId peer) {
-        long deadlineMillis = runtime.steadyMillis() + TIMEOUT.toMillis();
+    private CompletionStage<Void> ask(NodeId peer, long deadlineMillis) {
         return exchange.apply(peer, TIMEOUT)
                 .thenCompose(_ -> after(PAUSE))
                 .thenCompose(_ -> exchange.apply(peer, TIMEOUT))
                 .thenCompose(theirs -> awaitWrites(theirs, deadlineMillis))
-                .exceptionally(_ -> null);
+                .exceptionallyCompose(_ -> askAgain(peer, deadlineMillis));
     }
 
-    /** Waits for the writes that a report counts, because they use another connection. */
+    /** Repeats a failed request, because an overloaded peer refuses requests. */
+    private CompletionStage<Void> askAgain(NodeId peer, long deadlineMillis) {
+        return isReachable.test(peer) && runtime.steadyMillis() < deadlineMillis
+                ? after(PAUSE).thenCompose(_ -> ask(peer, deadlineMillis))
+                : CompletableFuture.completedStage(null);
+    }
+
+    /** Waits for the writes that a report includes. Writes can arrive later than the report. */
     private CompletionStage<Void> awaitWrites(Report theirs, long deadlineMillis) {
         return state.digest()
                 .thenCompose(

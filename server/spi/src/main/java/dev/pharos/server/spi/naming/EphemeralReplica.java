@@ -114,8 +114,8 @@ public interface EphemeralReplica {
     void onSilence(Consumer<List<SilentClient>> listener);
 
     /**
-     * Sets the barrier that this node passes before it judges a broken connection. The barrier's
-     * stage completes when this node has the latest writes of the other nodes, or has given up.
+     * Sets the function that waits for the latest writes of the other nodes. This node calls the
+     * function before it judges a broken connection.
      */
     void setWriteBarrier(Supplier<CompletionStage<Void>> barrier);
 
