@@ -258,6 +258,40 @@ final class EphemeralReplicationTest {
         }
     }
 
+    @Test
+    void waitsForTheWritesOfAnOverloadedPeer() {
+        CompletableFuture<Void> passed = awaitOverloadedPeers();
+        runtime.pass(Duration.ofSeconds(2));
+        assertThat(passed).isNotDone();
+
+        network.isOverloaded = false;
+        runtime.pass(Duration.ofMillis(400));
+        assertThat(passed).isCompleted();
+    }
+
+    @Test
+    void stopsWaitingForWritesAfterFiveSeconds() {
+        CompletableFuture<Void> passed = awaitOverloadedPeers();
+        runtime.pass(Duration.ofMillis(5_200));
+        assertThat(passed).isCompleted();
+    }
+
+    @Test
+    void stopsWaitingForTheWritesOfAnUnreachablePeer() {
+        CompletableFuture<Void> passed = awaitOverloadedPeers();
+        network.reached.clear();
+        runtime.pass(Duration.ofMillis(200));
+        assertThat(passed).isCompleted();
+    }
+
+    private CompletableFuture<Void> awaitOverloadedPeers() {
+        start();
+        network.reached.addAll(Set.of(B, C));
+        runtime.pass(Duration.ofMinutes(1));
+        network.isOverloaded = true;
+        return half.barrier.get().toCompletableFuture();
+    }
+
     private Presence presence(NodeId node) {
         return requireNonNull(half.now().peers().get(node)).presence();
     }
@@ -301,6 +335,7 @@ final class EphemeralReplicationTest {
         List<ReplicationMessages.HeardNode> heardNodes = List.of();
         MessageHandler handler;
         boolean givesState;
+        boolean isOverloaded;
         boolean reachesBack = true;
 
         @Override
@@ -327,6 +362,9 @@ final class EphemeralReplicationTest {
                                 ReplicationMessages.PIECE.encode(NOTHING))
                         : CompletableFuture.failedStage(new IllegalStateException("away"));
             }
+            if (isOverloaded) {
+                return CompletableFuture.failedStage(new FailureException("overloaded"));
+            }
             asked.add(peer);
             ReplicationMessages.Report report =
                     new ReplicationMessages.Report(
@@ -344,6 +382,7 @@ final class EphemeralReplicationTest {
         final List<LiveNodes> refused = new ArrayList<>();
         final List<Set<NodeId>> settled = new ArrayList<>();
         Set<NodeId> connectionNodes = Set.of();
+        Supplier<CompletionStage<Void>> barrier;
         boolean busy;
         int merged;
         long lastReturnMillis = Long.MIN_VALUE / 2;
@@ -395,7 +434,9 @@ final class EphemeralReplicationTest {
         public void onSilence(Consumer<List<SilentClient>> listener) {}
 
         @Override
-        public void setWriteBarrier(Supplier<CompletionStage<Void>> barrier) {}
+        public void setWriteBarrier(Supplier<CompletionStage<Void>> added) {
+            barrier = added;
+        }
 
         @Override
         public void acceptSilence(List<SilentClient> clients) {}
