@@ -22,7 +22,7 @@ record MajorityCheck(
         LeaderTracker leaderTracker) {
     /**
      * Returns empty if an entry may be appended now. Otherwise the result tells the sender to
-     * retry, and names the members that are behind.
+     * retry, and gives the {@link #cause}.
      */
     Optional<ProposalResult> check(RaftMember member) {
         if (!member.isElected() || (leaderTracker.leads() && hasCurrentMajority())) {
@@ -45,13 +45,25 @@ record MajorityCheck(
     }
 
     /**
-     * Returns a message that names the reachable members which are behind the leader. The result is
-     * empty if no member is behind, or if this node is not the elected leader.
+     * Returns why the elected leader cannot append an entry. The result is empty if this node is
+     * not the elected leader, or if no reachable member is the cause.
      */
     Optional<Phrase> cause(RaftMember member) {
         if (!member.isElected()) {
             return Optional.empty();
         }
+        if (!hasCurrentMajority()) {
+            return membersBehind(member);
+        }
+        return leaderTracker.leads()
+                ? Optional.empty()
+                : Optional.of(
+                        new Phrase("the new leader {leader} is still applying its Raft log")
+                                .with("leader", network.nameOf(self)));
+    }
+
+    /** Returns a message that names the reachable members which are behind the leader. */
+    private Optional<Phrase> membersBehind(RaftMember member) {
         long committed = transport.leaderCommitted();
         List<String> behind =
                 member.lastProgress().voters().stream()

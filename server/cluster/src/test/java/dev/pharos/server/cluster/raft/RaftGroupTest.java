@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -179,6 +181,30 @@ final class RaftGroupTest {
             insist(member.log()::barrier);
             assertThat(member.recordingState().applied())
                     .containsExactly("before", "elsewhere", "alone");
+        }
+    }
+
+    /** The third member is behind too, but the majority does not need that member. */
+    @Test
+    void namesANewLeaderThatIsStillApplyingItsLog() throws Exception {
+        try (ThreeMembersInProcess slow =
+                ThreeMembersInProcess.steady(folder.resolve("slow"), NO_SNAPSHOTS)) {
+            ThreeMembersInProcess.RunningMember first = slow.member(0);
+            ThreeMembersInProcess.RunningMember next = slow.member(1);
+            CompletableFuture<Void> stall = next.recordingState().stall();
+            try {
+                answer(first.log().append(remove("stalls")));
+                await().until(next.recordingState()::applied, seen -> seen.contains("stalls"));
+                slow.hub().cut(next.id(), slow.id(2));
+                answer(first.log().transferLeadership(next.id()));
+                await().until(first::leader, seen -> seen.equals(Optional.of(next.id())));
+
+                assertThat(fault(first.log().append(remove("refused"))).phrase().english())
+                        .contains("the new leader", "is still applying its Raft log");
+            } finally {
+                stall.complete(null);
+            }
+            answer(first.log().append(remove("accepted")));
         }
     }
 
