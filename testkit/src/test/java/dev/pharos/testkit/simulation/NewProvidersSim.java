@@ -1,6 +1,5 @@
 package dev.pharos.testkit.simulation;
 
-import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +11,6 @@ import dev.pharos.server.fixtures.VirtualTime;
 import dev.pharos.server.service.naming.HeartbeatRequest;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.spi.Caller;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -32,13 +30,7 @@ final class NewProvidersSim {
             IntStream.range(1, 9).mapToObj(i -> Instance.at(SHOP, "192.0.2." + i, 80)).toList();
 
     private final VirtualTime time = new VirtualTime(1);
-    private final SimulatedNetwork network =
-            new SimulatedNetwork(time, new SimulatedNetwork.Reliability(0, ofMillis(10)));
-    private final List<SimNode> nodes =
-            IDS.stream()
-                    .map(id -> new SimNode(time, network, IDS, id, SimNode.Folder.EMPTY))
-                    .map(node -> node.replicateAfter(Duration.ZERO))
-                    .toList();
+    private final List<SimNode> nodes = SimNode.cluster(time, IDS);
 
     @BeforeEach
     void formCluster() {

@@ -106,6 +106,17 @@ final class SimNode {
         takeSnapshots();
     }
 
+    /** Starts a node for each id, on a network that loses no messages. */
+    static List<SimNode> cluster(VirtualTime time, List<NodeId> ids) {
+        var network =
+                new SimulatedNetwork(
+                        time, new SimulatedNetwork.Reliability(0, Duration.ofMillis(10)));
+        return ids.stream()
+                .map(id -> new SimNode(time, network, ids, id, Folder.EMPTY))
+                .map(node -> node.replicateAfter(Duration.ZERO))
+                .toList();
+    }
+
     /** Begins to replicate after a delay. */
     SimNode replicateAfter(Duration waking) {
         runtime.after(waking, runtime.tasks(), this::replicate);

@@ -29,13 +29,7 @@ final class SlowPeersSim {
             new ServiceName(Namespace.PUBLIC, ServiceName.DEFAULT_GROUP, "shop");
 
     private final VirtualTime time = new VirtualTime(1);
-    private final SimulatedNetwork network =
-            new SimulatedNetwork(time, new SimulatedNetwork.Reliability(0, ofMillis(10)));
-    private final List<SimNode> nodes =
-            IDS.stream()
-                    .map(id -> new SimNode(time, network, IDS, id, SimNode.Folder.EMPTY))
-                    .map(node -> node.replicateAfter(Duration.ZERO))
-                    .toList();
+    private final List<SimNode> nodes = SimNode.cluster(time, IDS);
     private final SimNode quick = nodes.getFirst();
     private final List<SimNode> slow = nodes.subList(1, 3);
     private Result port = Result.NOT_ALLOWED;

@@ -13,8 +13,8 @@ public record RetentionRule(long maxMillis) {
     /** How long a node waits after a broken connection, to see whether others break too. */
     private static final long BROKEN_MILLIS = 450;
 
-    /** The longest wait for slow nodes to report their broken connections. */
-    public static final long REPORTS_MILLIS = 5_000;
+    /** The longest wait for the writes that show the broken connections of slow nodes. */
+    public static final long PEER_WRITES_MILLIS = 5_000;
 
     /** The time for a reconnecting Java client to register again, which it tries every 3 s. */
     public static final long RECONNECT_MILLIS = 6_000;
@@ -67,7 +67,7 @@ public record RetentionRule(long maxMillis) {
         return (suspectsFault(evidence)
                         || awaitsRedo(evidence, nowMillis)
                         || mayReturnLate(evidence, nowMillis)
-                        || awaitsReports(evidence, nowMillis))
+                        || awaitsPeerWrites(evidence, nowMillis))
                 && (nowMillis >= evidence.dueMillis()
                         || evidence.cause() == LossCause.CONNECTION_BROKE);
     }
@@ -89,7 +89,7 @@ public record RetentionRule(long maxMillis) {
         if (!verdict.keepsListed() && mayReturnLate(evidence, nowMillis) && mayAccept(port)) {
             return port == PortState.PENDING ? Verdict.UNDECIDED : Verdict.NOT_DUE;
         }
-        return !verdict.keepsListed() && awaitsReports(evidence, nowMillis)
+        return !verdict.keepsListed() && awaitsPeerWrites(evidence, nowMillis)
                 ? Verdict.UNDECIDED
                 : verdict;
     }
@@ -133,12 +133,12 @@ public record RetentionRule(long maxMillis) {
                         < Math.min(evidence.redoDelayMillis(), maxMillis);
     }
 
-    /** Returns whether the verdict is due, but the reports of slow nodes could still change it. */
-    private boolean awaitsReports(Evidence evidence, long nowMillis) {
+    /** Returns whether the verdict is due, but the writes of slow nodes could still change it. */
+    private boolean awaitsPeerWrites(Evidence evidence, long nowMillis) {
         long overdueMillis = nowMillis - evidence.dueMillis();
-        return evidence.lacksReports()
+        return evidence.lacksPeerWrites()
                 && overdueMillis >= 0
-                && overdueMillis < Math.min(REPORTS_MILLIS - BROKEN_MILLIS, maxMillis);
+                && overdueMillis < Math.min(PEER_WRITES_MILLIS - BROKEN_MILLIS, maxMillis);
     }
 
     /** Returns whether a fault of a node, a proxy or the network could explain the loss. */

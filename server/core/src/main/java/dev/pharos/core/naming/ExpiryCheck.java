@@ -55,8 +55,8 @@ public final class ExpiryCheck {
     private boolean isUndecided;
     private long noRemovalUntilMillis = Long.MIN_VALUE;
 
-    /** See {@link #recordReports}. A standalone node needs no reports. */
-    private long reportedUntilMillis = Long.MAX_VALUE;
+    /** See {@link #recordPeerWrites}. A standalone node never waits for peers. */
+    private long peerWritesUntilMillis = Long.MAX_VALUE;
 
     private record Place(ServiceName service, Instance.Address address) {}
 
@@ -85,19 +85,19 @@ public final class ExpiryCheck {
         census.recordNodeStop(nowMillis);
     }
 
-    /** Records that the losses up to this time need no further wait for other nodes. */
-    public void recordReports(long untilMillis) {
-        reportedUntilMillis = untilMillis;
+    /** Records that this node has the writes that its peers made up to this time. */
+    public void recordPeerWrites(long untilMillis) {
+        peerWritesUntilMillis = untilMillis;
     }
 
-    /** Returns whether the last check has found a loss for which it needs newer reports. */
-    public boolean needsReports() {
-        return lost.stream().anyMatch(one -> one.isJudgedHere() && lacksReports(one.loss()));
+    /** Returns whether the last check has found a loss that needs newer writes of the peers. */
+    public boolean needsPeerWrites() {
+        return lost.stream().anyMatch(one -> one.isJudgedHere() && lacksPeerWrites(one.loss()));
     }
 
-    private boolean lacksReports(Loss loss) {
+    private boolean lacksPeerWrites(Loss loss) {
         return loss.cause() == LossCause.CONNECTION_BROKE
-                && loss.sinceMillis() > reportedUntilMillis;
+                && loss.sinceMillis() > peerWritesUntilMillis;
     }
 
     public PortProbes probes() {
@@ -274,7 +274,7 @@ public final class ExpiryCheck {
                         contact.redoDelayMillis,
                         partitions.explaining(one.loss(), nowMillis),
                         census.extent(one.client(), affected, counts::fleet, nowMillis),
-                        lacksReports(one.loss()),
+                        lacksPeerWrites(one.loss()),
                         service.confirmed(),
                         service.callable());
         boolean isProbed = !contact.isOneOff && rule.needsProbe(evidence, nowMillis);

@@ -48,7 +48,7 @@ final class ExpirySweeper implements UnconfirmedInstances {
     private final SuspensionDetector suspensions;
     private boolean isGraceProlonged;
     private long lastCheckMillis;
-    private final AtomicBoolean isAwaitingReports = new AtomicBoolean();
+    private final AtomicBoolean isAwaitingPeerWrites = new AtomicBoolean();
     private final AtomicBoolean isHurrying = new AtomicBoolean();
     private volatile boolean isStarted;
     private volatile Optional<InstanceProber> prober = Optional.empty();
@@ -188,18 +188,20 @@ final class ExpirySweeper implements UnconfirmedInstances {
             connections.ifPresent(open -> open.closeReplaced(replaced));
         }
         logProlongedGrace(nowMillis);
-        if (state.expiry().needsReports() && isAwaitingReports.compareAndSet(false, true)) {
-            awaitReports(nowMillis);
+        if (state.expiry().needsPeerWrites() && isAwaitingPeerWrites.compareAndSet(false, true)) {
+            awaitPeerWrites(nowMillis);
         }
     }
 
-    /** Waits for the writes with which the other nodes report their broken connections. */
-    private void awaitReports(long nowMillis) {
+    /** Waits for the writes that show the broken connections of the other nodes. */
+    private void awaitPeerWrites(long nowMillis) {
         var _ =
-                replica.awaitWritesOfPeers()
+                replica.awaitPeerWrites()
                         .thenCompose(
-                                _ -> queue.postVoid(() -> state.expiry().recordReports(nowMillis)))
-                        .whenComplete((_, _) -> isAwaitingReports.set(false));
+                                _ ->
+                                        queue.postVoid(
+                                                () -> state.expiry().recordPeerWrites(nowMillis)))
+                        .whenComplete((_, _) -> isAwaitingPeerWrites.set(false));
     }
 
     private void probe(Endpoint at) {

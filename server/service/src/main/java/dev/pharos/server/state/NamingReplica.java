@@ -322,10 +322,10 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     public void setWriteBarrier(Supplier<CompletionStage<Void>> barrier) {
         this.writeBarrier = barrier;
         long now = runtime.steadyMillis();
-        var _ = queue.postVoid(() -> state.expiry().recordReports(now));
+        var _ = queue.postVoid(() -> state.expiry().recordPeerWrites(now));
     }
 
-    CompletionStage<Void> awaitWritesOfPeers() {
+    CompletionStage<Void> awaitPeerWrites() {
         return writeBarrier.get();
     }
 

@@ -29,7 +29,7 @@ record WriteBarrier(
         Supplier<Set<NodeId>> peers,
         Predicate<NodeId> isReachable,
         BiFunction<NodeId, Duration, CompletionStage<Report>> exchange) {
-    private static final Duration TIMEOUT = Duration.ofMillis(RetentionRule.REPORTS_MILLIS);
+    private static final Duration TIMEOUT = Duration.ofMillis(RetentionRule.PEER_WRITES_MILLIS);
 
     /**
      * The pause between the two requests to a peer. A peer that wakes from a stall can answer the
