@@ -7,8 +7,8 @@ package dev.pharos.core.contact;
  * @param redoDelayMillis how much later than other clients this client may register again
  * @param partition the partition behind which the client may still be alive
  * @param extent how many providers were lost together with this client
- * @param lacksPeerWrites whether other nodes may have lost connections that this node does not know
- *     of
+ * @param lacksPeerWrites whether this node may still lack writes that show broken connections at
+ *     other nodes
  * @param confirmed the number of the service's callable instances that are not affected by a loss
  * @param callable the number of the service's callable instances, including the affected instances
  */

@@ -13,7 +13,7 @@ public record RetentionRule(long maxMillis) {
     /** How long a node waits after a broken connection, to see whether others break too. */
     private static final long BROKEN_MILLIS = 450;
 
-    /** The longest wait for the writes that show the broken connections of slow nodes. */
+    /** How long a node waits at most to learn which connections have broken at its peers. */
     public static final long PEER_WRITES_MILLIS = 5_000;
 
     /** The time for a reconnecting Java client to register again, which it tries every 3 s. */

@@ -85,12 +85,12 @@ public final class ExpiryCheck {
         census.recordNodeStop(nowMillis);
     }
 
-    /** Records that this node has the writes that its peers made up to this time. */
+    /** Records that this node has all writes that its peers made before {@code untilMillis}. */
     public void recordPeerWrites(long untilMillis) {
         peerWritesUntilMillis = untilMillis;
     }
 
-    /** Returns whether the last check has found a loss that needs newer writes of the peers. */
+    /** Returns whether a broken connection cannot be judged until newer peer writes arrive. */
     public boolean needsPeerWrites() {
         return lost.stream().anyMatch(one -> one.isJudgedHere() && lacksPeerWrites(one.loss()));
     }

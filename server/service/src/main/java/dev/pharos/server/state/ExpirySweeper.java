@@ -193,7 +193,7 @@ final class ExpirySweeper implements UnconfirmedInstances {
         }
     }
 
-    /** Waits for the writes that show the broken connections of the other nodes. */
+    /** Waits for the peers' latest writes, which show which of their connections have broken. */
     private void awaitPeerWrites(long nowMillis) {
         var _ =
                 replica.awaitPeerWrites()

@@ -66,7 +66,7 @@ final class LocalMember {
 
     /**
      * Wraps {@code cluster} so that "no leader" errors can give one more reason: this node has won
-     * the election, but is still waiting for a majority of the members to catch up.
+     * the election, but this node or a majority of the members is still catching up.
      */
     ClusterAccess withCatchUp(ClusterAccess cluster) {
         return new ClusterAccess(cluster.network(), () -> catchUp().orElseGet(cluster.noLeader()));

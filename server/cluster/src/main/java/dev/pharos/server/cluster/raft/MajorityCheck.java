@@ -46,7 +46,7 @@ record MajorityCheck(
 
     /**
      * Returns why the elected leader cannot append an entry. The result is empty if this node is
-     * not the elected leader, or if no reachable member is the cause.
+     * not elected, can append, or lacks a majority only because members are unreachable.
      */
     Optional<Phrase> cause(RaftMember member) {
         if (!member.isElected()) {
@@ -58,7 +58,9 @@ record MajorityCheck(
         return leaderTracker.leads()
                 ? Optional.empty()
                 : Optional.of(
-                        new Phrase("the new leader {leader} is still applying its Raft log")
+                        new Phrase(
+                                        "the new leader {leader} has not committed and applied"
+                                                + " its first log entry yet")
                                 .with("leader", network.nameOf(self)));
     }
 

@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Waits until this node has the latest writes of its peers. If a proxy fails, a busy peer reports
- * its broken connections late. Without these writes, this node would take its own broken connection
- * for the death of a single provider.
+ * Waits until this node has the latest writes of its peers. If a proxy fails, a busy peer sends the
+ * writes for its broken connections late. Without these writes, this node would take its own broken
+ * connection for the death of a single provider.
  *
  * @param loop the event loop on which {@code peers} may be called
  * @param exchange asks a peer for its report, with a timeout
@@ -60,14 +60,19 @@ record WriteBarrier(
                 .exceptionallyCompose(_ -> askAgain(peer, deadlineMillis));
     }
 
-    /** Repeats a failed request, because an overloaded peer refuses requests. */
+    /**
+     * Repeats a failed request to a reachable peer, because an overloaded peer refuses requests.
+     */
     private CompletionStage<Void> askAgain(NodeId peer, long deadlineMillis) {
         return isReachable.test(peer) && runtime.steadyMillis() < deadlineMillis
                 ? after(PAUSE).thenCompose(_ -> ask(peer, deadlineMillis))
                 : CompletableFuture.completedStage(null);
     }
 
-    /** Waits for the writes that a report includes. Writes can arrive later than the report. */
+    /**
+     * Waits for all writes that the peer had made when it sent its report. They can arrive later
+     * than the report.
+     */
     private CompletionStage<Void> awaitWrites(Report theirs, long deadlineMillis) {
         return state.digest()
                 .thenCompose(

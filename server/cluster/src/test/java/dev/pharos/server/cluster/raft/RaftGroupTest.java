@@ -200,7 +200,7 @@ final class RaftGroupTest {
                 await().until(first::leader, seen -> seen.equals(Optional.of(next.id())));
 
                 assertThat(fault(first.log().append(remove("refused"))).phrase().english())
-                        .contains("the new leader", "is still applying its Raft log");
+                        .contains("the new leader", "applied its first log entry");
             } finally {
                 stall.complete(null);
             }
