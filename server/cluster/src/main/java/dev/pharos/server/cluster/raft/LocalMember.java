@@ -72,7 +72,8 @@ final class LocalMember {
         return new ClusterAccess(cluster.network(), () -> catchUp().orElseGet(cluster.noLeader()));
     }
 
-    private Optional<Fault> catchUp() {
+    /** Returns the {@link MajorityCheck#cause} as an error for a client. */
+    Optional<Fault> catchUp() {
         return started.flatMap(
                         own -> own.majority().flatMap(majority -> majority.cause(own.member())))
                 .map(cause -> new Fault.Unavailable(cause, new Phrase("try again in a moment")));

@@ -143,7 +143,11 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                 name.map(own -> new LagExplainer(own, availability, leaderTracker));
         this.progress =
                 new LogProgress(
-                        runtime, settings.timeout(), leaderTracker, lagCauseOf(lag, leaderTracker));
+                        runtime,
+                        settings.timeout(),
+                        leaderTracker,
+                        lagCauseOf(lag, leaderTracker),
+                        local::catchUp);
         this.readBarrier = new ReadIndexBarrier(runtime, availability, progress, local::readIndex);
         this.clusterParts =
                 dependencies.cluster().map(cluster -> createClusterParts(cluster.network()));

@@ -10,6 +10,7 @@ import dev.pharos.server.spi.log.WaitRule;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Tells whether the Raft log can make progress on this node, and names the cause if it cannot.
@@ -21,23 +22,28 @@ public final class LogProgress {
     private final Freshness applied;
     private final Freshness majority;
     private final Function<LogProgress, Fault> lagCause;
+    private final Supplier<Optional<Fault>> catchUp;
 
     /**
      * Creates the instance.
      *
      * @param timeout the longest wait of any request
      * @param lagCause explains why this node is not current, although it has a leader
+     * @param catchUp names the member that keeps this leader from committing, if there is such a
+     *     member
      */
     public LogProgress(
             NodeRuntime runtime,
             Duration timeout,
             LeaderTracker leaderTracker,
-            Function<LogProgress, Fault> lagCause) {
+            Function<LogProgress, Fault> lagCause,
+            Supplier<Optional<Fault>> catchUp) {
         this.leaderTracker = leaderTracker;
         this.rule = new WaitRule(runtime, timeout);
         this.applied = new Freshness(runtime);
         this.majority = new Freshness(runtime);
         this.lagCause = lagCause;
+        this.catchUp = catchUp;
     }
 
     public WaitRule rule() {
@@ -94,6 +100,6 @@ public final class LogProgress {
         if (leaderTracker.reachableLeader().isEmpty()) {
             return leaderTracker.noLeader();
         }
-        return isBlocked() ? lagCause() : ProposalQueue.UNANSWERED;
+        return isBlocked() ? lagCause() : catchUp.get().orElse(ProposalQueue.UNANSWERED);
     }
 }

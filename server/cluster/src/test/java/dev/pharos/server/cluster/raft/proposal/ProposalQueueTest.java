@@ -48,7 +48,9 @@ final class ProposalQueueTest {
     private final RecordingSender sender = new RecordingSender();
     private final CompletableFuture<Boolean> readIndex = new CompletableFuture<>();
     private final LeaderTracker leaderTracker = leaderTracker();
-    private final LogProgress progress = new LogProgress(time, TIMEOUT, leaderTracker, _ -> BEHIND);
+    private Optional<Fault> catchUp = Optional.empty();
+    private final LogProgress progress =
+            new LogProgress(time, TIMEOUT, leaderTracker, _ -> BEHIND, () -> catchUp);
     private final ReadIndexBarrier barrier =
             new ReadIndexBarrier(time, new WriteAvailability(), progress, () -> readIndex);
     private final ProposalQueue proposals =
@@ -254,6 +256,15 @@ final class ProposalQueueTest {
         assertThat(faultAfter(DEADLINE, add()))
                 .as("behind an entry that hangs")
                 .isEqualTo(ProposalQueue.UNANSWERED);
+    }
+
+    @Test
+    void namesTheMemberThatAHangingEntryWaitsFor() {
+        var hanging = add();
+        Fault cause = new Fault.Unavailable(Phrase.of("b is catching up"), Phrase.of("wait"));
+        catchUp = Optional.of(cause);
+        assertThat(faultAfter(TIMEOUT, hanging).phrase().english()).contains("b is catching up");
+        assertThat(faultAfter(DEADLINE, add())).isEqualTo(cause);
     }
 
     @Test
