@@ -85,12 +85,14 @@ public final class ExpiryCheck {
         census.recordNodeStop(nowMillis);
     }
 
-    /** Records that this node has all writes that its peers made before {@code untilMillis}. */
+    /** Records that the wait for the peers' writes up to {@code untilMillis} has ended. */
     public void recordPeerWrites(long untilMillis) {
         peerWritesUntilMillis = untilMillis;
     }
 
-    /** Returns whether a broken connection cannot be judged until newer peer writes arrive. */
+    /**
+     * Returns whether a connection has broken since this node last waited for its peers' writes.
+     */
     public boolean needsPeerWrites() {
         return lost.stream().anyMatch(one -> one.isJudgedHere() && lacksPeerWrites(one.loss()));
     }

@@ -45,8 +45,9 @@ record MajorityCheck(
     }
 
     /**
-     * Returns why the elected leader cannot append an entry. The result is empty if this node is
-     * not elected, can append, or lacks a majority only because members are unreachable.
+     * Returns why the elected leader cannot append an entry. The result is empty in three cases:
+     * this node is not the leader, it can append, or all members that it lacks for a majority are
+     * unreachable.
      */
     Optional<Phrase> cause(RaftMember member) {
         if (!member.isElected()) {
@@ -59,8 +60,8 @@ record MajorityCheck(
                 ? Optional.empty()
                 : Optional.of(
                         new Phrase(
-                                        "the new leader {leader} has not committed and applied"
-                                                + " its first log entry yet")
+                                        "the new leader {leader} has not yet committed and applied"
+                                                + " the first log entry of its term")
                                 .with("leader", network.nameOf(self)));
     }
 

@@ -200,7 +200,7 @@ final class RaftGroupTest {
                 await().until(first::leader, seen -> seen.equals(Optional.of(next.id())));
 
                 assertThat(fault(first.log().append(remove("refused"))).phrase().english())
-                        .contains("the new leader", "applied its first log entry");
+                        .contains("the new leader", "the first log entry of its term");
             } finally {
                 stall.complete(null);
             }

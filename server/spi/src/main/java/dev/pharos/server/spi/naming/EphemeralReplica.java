@@ -115,8 +115,8 @@ public interface EphemeralReplica {
 
     /**
      * Sets the function that waits for the latest writes of the other nodes. This node calls the
-     * function before it judges a broken connection. The returned stage also completes after a
-     * timeout, and never fails.
+     * function before it judges a broken connection. The function's stage must not fail, and must
+     * complete even if a peer does not answer.
      */
     void setWriteBarrier(Supplier<CompletionStage<Void>> barrier);
 
