@@ -44,6 +44,9 @@ final class MaintenanceClientIT {
     /** The time after which a node closes a connection that a Python client has never used. */
     private static final Duration PYTHON_ABANDONED = Duration.ofSeconds(45);
 
+    /** The test needs many connections, because a wrong close fails in the SDK only by chance. */
+    private static final int ABANDONED_CONNECTIONS = 40;
+
     @Test
     void restartsTheLeaderBehindNginx() throws IOException {
         underLoad(
@@ -162,7 +165,7 @@ final class MaintenanceClientIT {
 
     /** If an abandoned connection fails, the Python SDK also replaces its working connection. */
     @Test
-    void closesOnlyTheAbandonedConnectionOfAPythonClient() throws IOException {
+    void closesOnlyTheAbandonedConnectionsOfAPythonClient() throws IOException {
         ClientRelease python = ClientRelease.PYTHON_3_2;
         assumeThat(python.missing()).isEmpty();
         Path folder = FOLDER.resolve("abandoned");
@@ -176,9 +179,11 @@ final class MaintenanceClientIT {
                 provider.call("register", "service", "kept", "ip", "20.18.7.1", "port", "8080");
                 Set<String> working = connections(node);
 
-                provider.call("abandon-connection");
+                for (int count = 0; count < ABANDONED_CONNECTIONS; count++) {
+                    provider.call("abandon-connection");
+                }
 
-                assertThat(connections(node)).hasSize(working.size() + 1);
+                assertThat(connections(node)).hasSize(working.size() + ABANDONED_CONNECTIONS);
                 await().atMost(PYTHON_ABANDONED.plusMinutes(1))
                         .during(Duration.ofSeconds(3))
                         .failFast(() -> assertThat(connections(node)).containsAll(working))

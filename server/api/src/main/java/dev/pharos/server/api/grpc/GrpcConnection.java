@@ -313,12 +313,17 @@ public final class GrpcConnection implements ClientConnection {
         if (phase == Phase.GONE) {
             return;
         }
+        unregister(reason, end);
+        // Closes in a later task, after the pending writes, so that the client receives the reason.
+        onLoop(this::cut);
+    }
+
+    /** Ends the stream with the reason, unless it has ended, and unregisters the client. */
+    private void unregister(String reason, ConnectionEnd end) {
         LoggedReason.GIVEN_UP.warn(this, reason);
         closedAs = end;
         outbound.end(reason);
         handleEnd();
-        // Closes in a later task, after the pending writes, so that the client receives the reason.
-        onLoop(this::cut);
     }
 
     /**
@@ -405,14 +410,19 @@ public final class GrpcConnection implements ClientConnection {
      * with OK, which that SDK ignores. If the connection stayed open, its stream would fail when
      * this node stops. The SDK would then drop its working connection too, and lose its instances.
      *
+     * <p>The HTTP/2 handler closes the socket when the client has ended the stream too, or after 30
+     * seconds. If the socket closed at once, the client's gRPC library could replace the status OK
+     * with an error.
+     *
      * <p>Connections for configurations stay open, because a working connection can be just as
      * silent, and its client would not notice the close.
      */
     private void closeAbandoned() {
         outbound.end(Status.OK);
-        disconnect(
+        unregister(
                 "the Python client has sent no request on this connection; its SDK probably left"
                         + " the connection behind during a reconnect; no action is needed",
                 ConnectionEnd.ORDERLY);
+        var _ = channel.close();
     }
 }
