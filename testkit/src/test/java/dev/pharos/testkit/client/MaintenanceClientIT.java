@@ -44,7 +44,7 @@ final class MaintenanceClientIT {
     /** The time after which a node closes a connection that a Python client has never used. */
     private static final Duration PYTHON_ABANDONED = Duration.ofSeconds(45);
 
-    /** The test needs many connections, because a wrong close fails in the SDK only by chance. */
+    /** The test needs many connections, because the SDK only sometimes notices an early close. */
     private static final int ABANDONED_CONNECTIONS = 40;
 
     @Test

@@ -85,13 +85,17 @@ public final class ExpiryCheck {
         census.recordNodeStop(nowMillis);
     }
 
-    /** Records that the wait for the peers' writes up to {@code untilMillis} has ended. */
+    /**
+     * Records that this node no longer waits for the writes that its peers made before {@code
+     * untilMillis}.
+     */
     public void recordPeerWrites(long untilMillis) {
         peerWritesUntilMillis = untilMillis;
     }
 
     /**
-     * Returns whether a connection has broken since this node last waited for its peers' writes.
+     * Returns whether this node must judge a connection that broke after the start of the last
+     * completed wait for the peers' writes.
      */
     public boolean needsPeerWrites() {
         return lost.stream().anyMatch(one -> one.isJudgedHere() && lacksPeerWrites(one.loss()));

@@ -288,7 +288,7 @@ public final class GrpcConnection implements ClientConnection {
                         + " bytes");
     }
 
-    /** Cleans up after the transport has closed, no matter which side closed it. */
+    /** Frees the state of the connection and unregisters the client. Repeated calls do nothing. */
     void handleEnd() {
         Phase before = phase;
         if (before == Phase.GONE) {
@@ -318,7 +318,7 @@ public final class GrpcConnection implements ClientConnection {
         onLoop(this::cut);
     }
 
-    /** Ends the stream with the reason, unless it has ended, and unregisters the client. */
+    /** Logs the reason and unregisters the client. An open stream ends with the reason. */
     private void unregister(String reason, ConnectionEnd end) {
         LoggedReason.GIVEN_UP.warn(this, reason);
         closedAs = end;
@@ -410,9 +410,9 @@ public final class GrpcConnection implements ClientConnection {
      * with OK, which that SDK ignores. If the connection stayed open, its stream would fail when
      * this node stops. The SDK would then drop its working connection too, and lose its instances.
      *
-     * <p>The HTTP/2 handler closes the socket when the client has ended the stream too, or after 30
-     * seconds. If the socket closed at once, the client's gRPC library could replace the status OK
-     * with an error.
+     * <p>Unlike {@link #cut}, this method sends GOAWAY and waits until the client has ended the
+     * stream too. Netty limits that wait to 30 seconds by default. If this node closed the socket
+     * immediately, the client's gRPC library could report an error instead of OK.
      *
      * <p>Connections for configurations stay open, because a working connection can be just as
      * silent, and its client would not notice the close.

@@ -10,6 +10,7 @@ import dev.pharos.core.naming.ConnectionEnd;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.Socket;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -70,13 +71,32 @@ final class LivenessTest {
     @Test
     void endsTheStreamOfAnAbandonedPythonConnectionWithoutAnError() {
         with(RunningEngine.limits(TIMEOUT, NEVER));
-        RpcProbe probe = setUpWithoutRequests(PYTHON_SETUP);
+        RpcProbe probe = setUpWithoutRequests(engine.probe(), PYTHON_SETUP);
 
         answerADetectionRequest(probe);
         engine.clock.pass(TIMEOUT);
 
         assertThat(RpcProbe.await(probe.streamEnd()).getCode()).isEqualTo(Status.Code.OK);
         await().until(() -> handler.disconnected.size(), seen -> seen == 1);
+        await().until(engine.server::connections, sockets -> sockets == 0);
+    }
+
+    @Test
+    void waitsThirtySecondsForAPythonClientToEndItsAbandonedStream() throws IOException {
+        with(RunningEngine.limits(TIMEOUT, NEVER));
+        try (TcpRelay relay = new TcpRelay(engine.server.port());
+                RpcProbe probe = RpcProbe.to(relay.port())) {
+            answerADetectionRequest(setUpWithoutRequests(probe, PYTHON_SETUP));
+            relay.dropTraffic();
+            engine.clock.pass(TIMEOUT);
+            await().until(() -> handler.disconnected.size(), seen -> seen == 1);
+
+            engine.clock.pass(Duration.ofSeconds(1));
+            assertThat(engine.server.connections()).isOne();
+
+            engine.clock.pass(Duration.ofSeconds(29));
+            assertThat(engine.server.connections()).isZero();
+        }
     }
 
     @Test
@@ -84,6 +104,7 @@ final class LivenessTest {
         with(RunningEngine.limits(TIMEOUT, NEVER));
         RpcProbe probe =
                 setUpWithoutRequests(
+                        engine.probe(),
                         PYTHON_SETUP.replace("{", "{\"labels\":{\"module\":\"config\"},"));
 
         answerADetectionRequest(probe);
@@ -92,8 +113,7 @@ final class LivenessTest {
         assertThat(handler.disconnected).isEmpty();
     }
 
-    private RpcProbe setUpWithoutRequests(String setup) {
-        RpcProbe probe = engine.probe();
+    private RpcProbe setUpWithoutRequests(RpcProbe probe, String setup) {
         probe.ask("ServerCheckRequest", "{}");
         probe.openStream().send("ConnectionSetupRequest", setup);
         await().until(() -> handler.connected.size(), seen -> seen == 1);

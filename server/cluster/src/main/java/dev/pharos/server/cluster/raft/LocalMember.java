@@ -66,8 +66,8 @@ final class LocalMember {
 
     /**
      * Wraps {@code cluster} so that "no leader" errors can give one more reason: this node has won
-     * the election, but it has not applied its first entry, or the majority needs a member that is
-     * catching up.
+     * the election, but it has not applied the first entry of its term, or the majority needs a
+     * member that is catching up.
      */
     ClusterAccess withCatchUp(ClusterAccess cluster) {
         return new ClusterAccess(cluster.network(), () -> catchUp().orElseGet(cluster.noLeader()));

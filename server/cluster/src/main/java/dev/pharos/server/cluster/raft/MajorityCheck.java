@@ -46,8 +46,8 @@ record MajorityCheck(
 
     /**
      * Returns why the elected leader cannot append an entry. The result is empty in three cases:
-     * this node is not the leader, it can append, or all members that it lacks for a majority are
-     * unreachable.
+     * this node is not the leader, it can append, or it has no majority and no reachable member is
+     * behind.
      */
     Optional<Phrase> cause(RaftMember member) {
         if (!member.isElected()) {

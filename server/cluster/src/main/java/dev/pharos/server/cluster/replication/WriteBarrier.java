@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Waits until this node has the latest writes of its peers. Each node replicates a broken
- * connection as a write. If a proxy fails, a busy peer sends these writes late. Without them, this
- * node would take its own broken connection for the death of a single provider.
+ * Waits until this node has the latest writes of its peers. When a client's connection breaks, its
+ * node tells the peers in a write. If a proxy fails, a busy peer sends these writes late. Without
+ * them, this node would conclude from its own broken connection that a single provider has died.
  *
  * @param loop the event loop on which {@code peers} may be called
  * @param exchange asks a peer for its report, with a timeout
