@@ -95,6 +95,8 @@ final class LivenessTest {
             assertThat(engine.server.connections()).isOne();
 
             engine.clock.pass(Duration.ofSeconds(29));
+            // The server forgets a closed socket in a later task, which this call runs.
+            engine.clock.pass(Duration.ZERO);
             assertThat(engine.server.connections()).isZero();
         }
     }

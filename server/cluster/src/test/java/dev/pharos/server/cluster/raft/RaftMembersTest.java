@@ -219,8 +219,10 @@ final class RaftMembersTest {
         List<Runnable> transfers =
                 group.hub().holdAnswers(group.id(2), group.id(1), "InstallSnapshotRequest");
         answer(group.member(0).log().transferLeadership(group.id(1)));
-        // Read barriers also send heartbeats, so the number of held answers varies.
-        await("answers to the probe and to a heartbeat")
+        // Only a periodic heartbeat starts the transfer, and the first is due after 200 ms. A read
+        // barrier can send an identical request earlier, so two answers may not be enough.
+        await("answers to the probe and to a periodic heartbeat")
+                .during(Duration.ofSeconds(1))
                 .until(() -> appends.size(), seen -> seen >= 2);
 
         for (int i = 0; i < 2; i++) { // the second snapshot cuts the log
