@@ -107,7 +107,7 @@ record Shop(String app, String machine, Map<String, Callee> callees, ServerSocke
                     "LockOperationRequest",
                     ",'lockOperationEnum':'ACQUIRE'"
                             + ",'lockInstance':{'key':'stock-count','lockType':'NACOS_LOCK'"
-                            + ",'expiredTime':60000}");
+                            + ",'expiredTime':30000}");
         }
     }
 
