@@ -55,7 +55,7 @@ final class DisabledAddressFaultIT {
     void flagsLastWhileAMemberRunsAnOlderRelease() throws Exception {
         try (NodeCluster cluster =
                 NodeCluster.startFrom(
-                        EarlierRelease.LAST.build(), NODES.resolve("mixed"), 3, OPTIONS)) {
+                        EarlierRelease.FIFTH.build(), NODES.resolve("mixed"), 3, OPTIONS)) {
             NodeProcess first = cluster.nodes().getFirst();
             NodeProcess last = cluster.nodes().getLast();
             cluster.nodes()

@@ -26,9 +26,13 @@ public enum EarlierRelease {
     SECOND("9a5055dd", "dev.pharos.server.bootstrap.Main"),
     THIRD("9a4c9cf5", "dev.pharos.server.bootstrap.Main"),
     FOURTH("b69f7025", "dev.pharos.server.bootstrap.Main"),
-    LAST("be9f0c9f", "dev.pharos.server.bootstrap.Main");
+    FIFTH("be9f0c9f", "dev.pharos.server.bootstrap.Main"),
+    LAST("b649e3e9", "dev.pharos.server.bootstrap.Main");
 
-    /** The modules of a node. The first four releases have only {@code core} and {@code server}. */
+    /**
+     * The modules of a node. The last module that a release has depends on all its other modules.
+     * The first four releases have only {@code core} and {@code server}.
+     */
     private static final List<String> MODULES =
             List.of(
                     "core", "spi", "support", "service", "cluster", "storage", "api", "remote",
@@ -68,8 +72,13 @@ public enum EarlierRelease {
         assertThat(run(git)).isZero();
         assertThat(run("tar", "-xf", archive.toString(), "-C", sources.toString())).isZero();
 
+        // From the sixth release on, the modules are in the folder "server".
+        String parent = compareTo(FIFTH) > 0 ? "server/" : "";
         List<String> modules =
-                MODULES.stream().filter(one -> Files.isDirectory(sources.resolve(one))).toList();
+                MODULES.stream()
+                        .map(parent::concat)
+                        .filter(one -> Files.isDirectory(sources.resolve(one)))
+                        .toList();
         String libraries = libraries(sources, modules);
         Path classes = Files.createDirectories(sources.resolve("classes"));
         List<String> options = new ArrayList<>(List.of("-nowarn", "-proc:none", "-parameters"));
@@ -118,7 +127,8 @@ public enum EarlierRelease {
                                 "test-compile",
                                 "dependency:build-classpath"))
                 .isZero();
-        return Files.readString(sources.resolve("server/target/libraries")).strip();
+        return Files.readString(sources.resolve(modules.getLast()).resolve("target/libraries"))
+                .strip();
     }
 
     private static int run(String... command) throws IOException, InterruptedException {

@@ -149,7 +149,7 @@ final class RollingUpgradeFaultIT {
         }
     }
 
-    /** The last release would serve the cipher text of a skill's file. */
+    /** The fifth release would serve the cipher text of a skill's file. */
     @Test
     void encryptsSkillsOnlyAfterTheLastUpgrade() throws Exception {
         String group = "skill_enc.6369706865722d78__enc.7631";
@@ -164,7 +164,7 @@ final class RollingUpgradeFaultIT {
                             .toArray(String[]::new);
             try (NodeCluster cluster =
                     NodeCluster.startFrom(
-                            EarlierRelease.LAST.build(), NODES.resolve("secret"), 3, flags)) {
+                            EarlierRelease.FIFTH.build(), NODES.resolve("secret"), 3, flags)) {
                 NodeProcess first = cluster.nodes().getFirst();
                 NodeProcess old = cluster.nodes().getLast();
                 old.curl().publishUntilAccepted(group, "SKILL.md", "secret");
