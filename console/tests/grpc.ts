@@ -24,7 +24,8 @@ function message(type: string, body: object): Buffer {
 
 /**
  * Registers an instance as an unnamed gRPC client, sends further requests, and returns how to
- * disconnect. A broken connection ends without an orderly close.
+ * disconnect. A broken connection ends without an orderly close. The connection comes from 127.0.0.1,
+ * so a client whose instance has another IP address looks as if it were behind a proxy.
  */
 export async function registerOverGrpc(
   namespace: string,
@@ -32,6 +33,7 @@ export async function registerOverGrpc(
   port: number,
   further: [type: string, body: object][] = [],
   ending: 'orderly' | 'broken' = 'orderly',
+  ip = '127.0.0.1',
 ) {
   const { nodes } = await data<{ nodes: { grpcPort: number }[] }>('GET', 'v3/console/ops/cluster', {});
   const socket = createConnection(nodes[0]?.grpcPort ?? 0, '127.0.0.1');
@@ -54,7 +56,7 @@ export async function registerOverGrpc(
     namespace,
     groupName: 'DEFAULT_GROUP',
     serviceName,
-    instance: { ip: '127.0.0.1', port },
+    instance: { ip, port },
   });
   // The node refuses requests until it has read the set-up.
   await vi.waitFor(async () => {

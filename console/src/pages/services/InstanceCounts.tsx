@@ -2,16 +2,19 @@ import type { ServiceSummary } from '../../api/types';
 import { useFreshness } from '../../app/freshness';
 import { useTranslation } from '../../i18n';
 
-/** Shows how many instances of a service are usable, and why the others are not. */
+/** Shows how many instances of a service are usable, why the others are not, and how many are unconfirmed. */
 export function InstanceCounts({ service }: { service: ServiceSummary }) {
   const { t } = useTranslation();
   const { callableCount: callable, instanceCount: all, disabledCount, unhealthyCount } = service;
-  const state = callable === all ? 'good' : callable === 0 ? 'bad' : 'partly';
+  // Nodes of release 0.6.0 do not send this number.
+  const hasUnconfirmed = service.unconfirmedCount > 0;
+  const state = callable === all && !hasUnconfirmed ? 'good' : callable === 0 ? 'bad' : 'partly';
   const isFrozen = useFreshness().noLeaderSince !== undefined && service.persistentCount > 0;
   const reasons = [
     isFrozen && t('last known health'),
     disabledCount > 0 && t('{count} switched off', { count: disabledCount }),
     unhealthyCount > 0 && t('{count} unhealthy', { count: unhealthyCount }),
+    hasUnconfirmed && t('{count} unconfirmed', { count: service.unconfirmedCount }),
   ].filter((one) => one !== false);
   return (
     <>

@@ -30,6 +30,7 @@ import dev.pharos.server.service.naming.InstanceCheckService;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.ServiceHistoryService;
+import dev.pharos.server.service.naming.UnconfirmedService;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.client.EncodedValue;
 import java.util.List;
@@ -48,7 +49,8 @@ public record ConsoleServiceEndpoints(
         ServiceCatalogService catalog,
         InstanceService instances,
         InstanceCheckService checks,
-        ServiceHistoryService histories)
+        ServiceHistoryService histories,
+        UnconfirmedService unconfirmed)
         implements Endpoints {
     /**
      * The maximum number of instances on a page. The limit is low because listing an instance may
@@ -103,6 +105,8 @@ public record ConsoleServiceEndpoints(
      *
      * @param callableCount the number of instances that are healthy and enabled, and that have a
      *     weight
+     * @param unconfirmedCount the number of instances that are listed as healthy although the
+     *     contact with their clients is lost
      * @param isProtected whether the protect threshold is reached, so that clients also get
      *     unhealthy instances
      */
@@ -113,9 +117,10 @@ public record ConsoleServiceEndpoints(
             long callableCount,
             long disabledCount,
             long unhealthyCount,
+            long unconfirmedCount,
             long persistentCount,
             boolean isProtected) {
-        static ServiceSummary of(ServiceView view) {
+        static ServiceSummary of(ServiceView view, Map<ServiceName, Long> unconfirmed) {
             List<Instance> all = view.instances();
             return new ServiceSummary(
                     view.name(),
@@ -124,6 +129,7 @@ public record ConsoleServiceEndpoints(
                     view.callableCount(),
                     all.stream().filter(one -> !one.enabled()).count(),
                     all.stream().filter(one -> !one.healthy()).count(),
+                    unconfirmed.getOrDefault(view.name(), 0L),
                     all.stream().filter(one -> !one.ephemeral()).count(),
                     InstanceFilter.ALL.of(view).isProtected());
         }
@@ -256,8 +262,10 @@ public record ConsoleServiceEndpoints(
                         .anyMatch(one -> !one.ephemeral() && one.enabled() && !one.healthy());
     }
 
-    private static Page<ServiceSummary> page(Request request, List<ServiceView> found) {
-        return Page.of(found, request.get(PAGE)).map(ServiceSummary::of);
+    private Page<ServiceSummary> page(Request request, List<ServiceView> found) {
+        Page<ServiceView> page = Page.of(found, request.get(PAGE));
+        Map<ServiceName, Long> counts = unconfirmed.counts(page.items());
+        return page.map(view -> ServiceSummary.of(view, counts));
     }
 
     private InstancePage listInstances(Request request) {
@@ -278,7 +286,7 @@ public record ConsoleServiceEndpoints(
         var overrides = StageFailures.await(catalog.overrides(request.caller(), view.name()));
         var contacts = StageFailures.await(asked);
         return new InstancePage(
-                ServiceSummary.of(view),
+                ServiceSummary.of(view, unconfirmed.counts(List.of(view))),
                 all.stream().anyMatch(Instance::ephemeral),
                 !all.stream().allMatch(Instance::ephemeral),
                 checked.map(

@@ -4,6 +4,7 @@ import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.Field.raw;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.api.endpoint.Endpoint;
@@ -36,6 +37,14 @@ public record UnconfirmedEndpoints(UnconfirmedService instances) implements Endp
 
     private static final Param<Optional<String>> GROUP = raw("groupName").optional();
 
+    /**
+     * A service that has unconfirmed instances.
+     *
+     * @param unconfirmedCount the number of instances that are listed as healthy although the
+     *     contact with their clients is lost
+     */
+    public record UnconfirmedCount(@JsonUnwrapped ServiceName service, long unconfirmedCount) {}
+
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
@@ -43,6 +52,10 @@ public record UnconfirmedEndpoints(UnconfirmedService instances) implements Endp
                         .atOps(PATH)
                         .takes(ServiceHistoryEndpoints.SERVICE)
                         .answersList(Unconfirmed.class, this::list),
+                get(USER, "Lists the services of a namespace that have unconfirmed instances")
+                        .atOps("/service/unconfirmed")
+                        .takes(NAMESPACE)
+                        .answersList(UnconfirmedCount.class, this::count),
                 delete(
                                 USER,
                                 "Removes the unconfirmed instances of a service on all"
@@ -54,6 +67,12 @@ public record UnconfirmedEndpoints(UnconfirmedService instances) implements Endp
 
     private List<Unconfirmed> list(Request request) {
         return instances.list(request.caller(), request.get(ServiceHistoryEndpoints.SERVICE));
+    }
+
+    private List<UnconfirmedCount> count(Request request) {
+        return instances.counts(request.caller(), request.get(NAMESPACE)).entrySet().stream()
+                .map(one -> new UnconfirmedCount(one.getKey(), one.getValue()))
+                .toList();
     }
 
     private RemovalReport remove(Request request) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,6 +52,7 @@ public final class ServiceCli {
     private static final Phrase ADDRESS = new Phrase("ADDRESS");
     private static final Phrase HEALTHY = new Phrase("HEALTHY");
     private static final Phrase ENABLED = new Phrase("ENABLED");
+    private static final Phrase UNCONFIRMED = new Phrase("UNCONFIRMED");
     private static final Phrase REASON = new Phrase("REASON");
     private static final List<Phrase> FLAGS = List.of(new Phrase("true"), new Phrase("false"));
 
@@ -67,15 +69,57 @@ public final class ServiceCli {
                     String namespace)
             throws IOException {
         Map<String, String> query = Map.of("namespaceId", namespace, "withInstances", "false");
-        List<JsonObject> services =
-                command.node().pages("/v1/ns/catalog/services", query, "serviceList");
-        command.result(json -> json.objects("services", services, JsonWriter::members));
-        command.listing(services)
-                .column(GROUP, one -> one.text("groupName", ""))
-                .column(SERVICE, one -> one.text("name", ""))
-                .column(new Phrase("INSTANCES"), one -> one.text("ipCount", "0"))
-                .column(HEALTHY, one -> one.number("healthyInstanceCount", 0))
-                .print();
+        NodeClient node = command.node();
+        List<JsonObject> services = node.pages("/v1/ns/catalog/services", query, "serviceList");
+        Optional<UnconfirmedCounts> unconfirmed = UnconfirmedCounts.find(node, namespace);
+        BiConsumer<JsonWriter, JsonObject> members =
+                (json, service) -> {
+                    json.members(service);
+                    unconfirmed.ifPresent(all -> json.number("unconfirmedCount", all.of(service)));
+                };
+        command.result(json -> json.objects("services", services, members));
+        Listing<JsonObject> table =
+                command.listing(services)
+                        .column(GROUP, one -> one.text("groupName", ""))
+                        .column(SERVICE, one -> one.text("name", ""))
+                        .column(new Phrase("INSTANCES"), one -> one.text("ipCount", "0"))
+                        .column(HEALTHY, one -> one.number("healthyInstanceCount", 0));
+        if (command.json() || unconfirmed.isEmpty() || unconfirmed.get().byService().isEmpty()) {
+            table.print();
+            return;
+        }
+        table.column(UNCONFIRMED, unconfirmed.get()::of).print();
+        command.note(
+                new Phrase(
+                        "pharos: note: unconfirmed instances count as healthy, although the contact"
+                                + " with their clients is lost; pharos service show says why"));
+    }
+
+    /** The numbers of unconfirmed instances, by the group and the name of their service. */
+    private record UnconfirmedCounts(Map<List<String>, Long> byService) {
+        /** Returns empty if the node runs an older release, or if the user has not logged in. */
+        static Optional<UnconfirmedCounts> find(NodeClient node, String namespace)
+                throws IOException {
+            NodeClient.Response response =
+                    node.find(
+                            "/v3/admin/ops/service/unconfirmed", Map.of("namespaceId", namespace));
+            if (!response.isSuccess()) {
+                return Optional.empty();
+            }
+            Map<List<String>, Long> counts = new HashMap<>();
+            for (JsonObject one : node.object(response).objects("data")) {
+                counts.put(
+                        List.of(one.text("groupName", ""), one.text("serviceName", "")),
+                        one.number("unconfirmedCount", 0));
+            }
+            return Optional.of(new UnconfirmedCounts(counts));
+        }
+
+        /** Returns the number for a service of Nacos' catalog. */
+        long of(JsonObject service) {
+            return byService.getOrDefault(
+                    List.of(service.text("groupName", ""), service.text("name", "")), 0L);
+        }
     }
 
     @Command(
@@ -143,7 +187,7 @@ public final class ServiceCli {
             NodeCommand command, ServiceOptions service, List<JsonObject> instances) {
         command.line("");
         command.listing(instances)
-                .column(new Phrase("UNCONFIRMED"), ServiceCli::address)
+                .column(UNCONFIRMED, ServiceCli::address)
                 .column(new Phrase("CLUSTER"), one -> one.text("clusterName", ""))
                 .column(new Phrase("CONTACT LOST"), one -> Words.time(one.number("since", 0)))
                 .column(new Phrase("KEPT UNTIL"), one -> Words.time(one.number("until", 0)))

@@ -218,7 +218,11 @@ final class WebConsole {
                         changes,
                         services.accounts().accounts()),
                 new ConsoleServiceEndpoints(
-                        services.catalog(), services.instances(), checks, history),
+                        services.catalog(),
+                        services.instances(),
+                        checks,
+                        history,
+                        unconfirmedService()),
                 new ServiceHistoryEndpoints(history, services.catalog()),
                 new UnconfirmedEndpoints(unconfirmedService()),
                 new ConsoleConfigEndpoints(

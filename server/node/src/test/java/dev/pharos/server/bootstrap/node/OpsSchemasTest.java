@@ -51,8 +51,10 @@ final class OpsSchemasTest {
                     // These schemas need measurements that a node takes only after a while.
                     "InstanceLoss",
                     "PushSample",
-                    // This schema needs clients that are lost together. The console's tests use it.
+                    // These schemas need clients that are lost together. The tests of the console
+                    // and of the command line use them.
                     "Unconfirmed",
+                    "UnconfirmedCount",
                     // A slow reader gets only the last event of an import.
                     "ImportProgress");
 
@@ -303,6 +305,7 @@ final class OpsSchemasTest {
         call("GET /instance/list", "serviceName=web");
         call("GET /instance/list", "serviceName=shop");
         call("GET /instance/unconfirmed", "serviceName=shop");
+        call("GET /service/unconfirmed", "");
         call("DELETE /instance/unconfirmed", "");
         call("GET /service/list", "");
         call("GET /service/troubled", "");

@@ -1,7 +1,14 @@
 package dev.pharos.server.service.naming;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
+
+import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.ServiceView;
 import dev.pharos.core.naming.UnconfirmedInstance;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
@@ -12,10 +19,13 @@ import dev.pharos.server.spi.naming.UnconfirmedRemoval;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /**
  * Lets operators list and remove unconfirmed instances.
@@ -69,6 +79,37 @@ public record UnconfirmedService(
                                         one.sinceMillis() + offsetMillis,
                                         one.untilMillis() + offsetMillis))
                 .toList();
+    }
+
+    /**
+     * Counts the unconfirmed instances of each service in a namespace. Leaves out the services that
+     * have no such instance, and the services that the caller may not read.
+     */
+    public Map<ServiceName, Long> counts(Caller caller, Namespace namespace) {
+        Map<ServiceName, Long> counts = count(service -> service.namespace().equals(namespace));
+        List<ServiceName> services = List.copyOf(counts.keySet());
+        List<ServiceName> readable =
+                writer.access()
+                        .readable(caller, Resource.services(namespace), services, Resource::of);
+        counts.keySet().retainAll(Set.copyOf(readable));
+        return counts;
+    }
+
+    /**
+     * Counts the unconfirmed instances of these services, and leaves out the services that have no
+     * such instance. Checks no permission, because the caller has already read the services.
+     */
+    public Map<ServiceName, Long> counts(List<ServiceView> services) {
+        return count(services.stream().map(ServiceView::name).collect(toSet())::contains);
+    }
+
+    /** Counts an address only once, even if several lost clients have registered it. */
+    private Map<ServiceName, Long> count(Predicate<ServiceName> isSelected) {
+        return here.list().stream()
+                .filter(one -> isSelected.test(one.service()))
+                .map(one -> new UnconfirmedRemoval.Place(one.service(), one.address()))
+                .distinct()
+                .collect(groupingBy(UnconfirmedRemoval.Place::service, TreeMap::new, counting()));
     }
 
     /**
