@@ -17,9 +17,10 @@ usage() {
     paragraphs -- <<'TEXT'
 usage: demo [flags]       three nodes with sample data in a scratch folder, until Ctrl-C
 
-  --mysql       store the configurations in a temporary MariaDB; MariaDB must be installed
-  --postgresql  store the configurations in a temporary PostgreSQL; PostgreSQL must be installed
-  --port PORT   HTTP port of the first node (default: 8850); the other nodes use the next two ports
+  --mysql          store the configurations in a temporary MariaDB; MariaDB must be installed
+  --postgresql     store the configurations in a temporary PostgreSQL; PostgreSQL must be installed
+  --no-protection  keep no unconfirmed instances, so that calls fail when the providers are cut off
+  --port PORT      HTTP port of the first node (default: 8850); the other nodes use the next two ports
 TEXT
 }
 
@@ -31,6 +32,7 @@ wrong() {
 
 read_flags() {
     DATABASE=
+    PROTECTION=on
     PORT=8850
     while [ $# -gt 0 ]; do
         case $1 in
@@ -40,6 +42,7 @@ read_flags() {
                     "both"
                 DATABASE=${1#--}
                 ;;
+            --no-protection) PROTECTION=off ;;
             --port=*) PORT=${1#--port=} ;;
             --port)
                 [ $# -gt 1 ] || wrong "--port: a value is missing"
@@ -198,6 +201,7 @@ make_node() {
         say "server.address=127.0.0.1"
         say "pharos.registry.allowed-networks=127.0.0.0/8"
         say "pharos.webhooks.allowed-networks=127.0.0.0/8"
+        [ "$PROTECTION" = on ] || say "pharos.registry.unconfirmed-max=0"
         if [ -n "$DATABASE" ]; then
             say "spring.sql.init.platform=$DATABASE"
             say "db.num=1"
@@ -283,7 +287,7 @@ Watch the console's pages Services and Cluster. If the console stops answering, 
 
 The eight clients of a small shop call each other. Press a key in this terminal:
   k   kill the leader; if you press k again, the last node stays a candidate and says why
-  c   cut the shop off from the registry
+  c   cut the shop's providers off from the registry; the consumers stay connected
   r   repair everything
 Ctrl-C ends the demo, and deletes its folder.
 TEXT

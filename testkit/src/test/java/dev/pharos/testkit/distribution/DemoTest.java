@@ -75,16 +75,41 @@ final class DemoTest {
         tellsTheStory();
     }
 
+    /** Proves that the consumers notice what the registry does while the providers are cut off. */
+    @Test
+    @Tag("all")
+    void failsCallsWithoutTheProtection() throws Exception {
+        int port = FreePorts.forNodes(3);
+        Path output = temp.resolve("output");
+        Process demo = start(port, output, "--no-protection");
+        try (Curl node = new Curl("127.0.0.1:" + port)) {
+            awaitStart(demo, output);
+            press(demo, output, "", "calls: [1-9]\\d+ ok, 0 failed");
+            await().until(() -> node.healthyInstances("payments"), seen -> seen.contains("port"));
+
+            press(demo, output, "c", "providers cut off");
+
+            press(demo, output, "", "8 cut off, 0 kept . calls: \\d+ ok, [1-9]\\d* failed");
+        } finally {
+            demo.destroy();
+            demo.waitFor();
+        }
+    }
+
+    /** Returns what the demo has printed at its start. */
+    private static String awaitStart(Process demo, Path output) {
+        return await().until(
+                        () -> Files.readString(output),
+                        seen -> !demo.isAlive() || seen.contains("Ctrl-C ends"));
+    }
+
     private void tellsTheStory(String... flags) throws Exception {
         Tools.require("curl");
         int port = FreePorts.forNodes(4); // the fourth is for the database
         Path output = temp.resolve("output");
         Process demo = start(port, output, flags);
         try (Curl last = new Curl("127.0.0.1:" + (port + 2))) {
-            await().until(
-                            () -> Files.readString(output),
-                            seen -> !demo.isAlive() || seen.contains("Ctrl-C ends"));
-            String shown = Files.readString(output);
+            String shown = awaitStart(demo, output);
             Matcher login = LOGIN.matcher(shown);
             Matcher toTry = TO_TRY.matcher(shown);
             assertThat(login.find() && toTry.find()).as(shown).isTrue();
@@ -108,14 +133,16 @@ final class DemoTest {
                 assertThat(scratch.resolve(port + "/data/database-id")).doesNotExist();
             }
             follow(scratch, toTry.group(2).lines().toList());
-            // The shop stays cut off until the nodes have noticed it.
+            // The providers stay cut off until the nodes have noticed it.
             press(demo, output, "", "calls: [1-9]");
-            press(demo, output, "c", "shop cut off");
+            press(demo, output, "c", "providers cut off");
+            press(demo, output, "", "8 cut off, 8 kept");
             await().until(
                             () -> last.ask("GET", "/actuator/health"),
                             seen -> seen.contains("unconfirmed"));
             String calls = press(demo, output, "", "calls: \\d+ ok");
-            press(demo, output, "", "shop cut off . (?!" + calls + ")calls");
+            assertThat(press(demo, output, "", "8 kept . (?!" + calls + ")calls.*failed"))
+                    .endsWith(" 0 failed");
             press(demo, output, "r", "3/3 nodes . calls");
             await().until(
                             () -> last.ask("GET", "/actuator/health"),
@@ -193,6 +220,17 @@ final class DemoTest {
         assertThat(ask.apply("/ops/config/grays", "public")).contains("storefront.yaml");
         assertThat(ask.apply("/ai/mcp/list", "public")).contains("shop-tools");
         assertThat(ask.apply("/ai/skills/list", "public")).contains("refunds");
+        // The map has each caller once, although a consumer has two connections.
+        assertThat(
+                        node.ask(
+                                "GET",
+                                "/v3/console/ops/service/dependencies",
+                                "accessToken",
+                                token,
+                                "serviceName",
+                                "orders"))
+                .containsOnlyOnce("\"name\":\"storefront\"")
+                .contains("payments");
         // One node knows the holder, and perhaps another node knows the time.
         assertThat(node.ask("GET", "/v3/console/ops/lock/list", "accessToken", token))
                 .contains("stock-count", "\"app\":\"inventory\"", "remainingMillis");

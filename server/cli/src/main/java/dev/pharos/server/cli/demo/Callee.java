@@ -2,9 +2,10 @@ package dev.pharos.server.cli.demo;
 
 import dev.pharos.server.api.json.JsonObject;
 import java.io.IOException;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -24,7 +25,7 @@ final class Callee {
     }
 
     private final Counts counts;
-    private volatile List<Integer> ports = List.of();
+    private volatile List<InetSocketAddress> instances = List.of();
     private volatile boolean hasStarted;
     private long listedMillis;
 
@@ -39,20 +40,23 @@ final class Callee {
             return;
         }
         listedMillis = millis;
-        ports =
+        instances =
                 serviceInfo.objects("hosts").stream()
                         .filter(Callee::isCallable)
-                        .map(host -> host.integer("port", 0))
+                        .flatMap(host -> locate(host).stream())
                         .toList();
-        if (!ports.isEmpty()) {
+        if (!instances.isEmpty()) {
             hasStarted = true;
         }
     }
 
-    /** The shop calls only this machine, even if the user registers another address. */
+    private static Optional<InetSocketAddress> locate(JsonObject host) {
+        return Machines.locate(host.text("ip", ""))
+                .map(address -> new InetSocketAddress(address, host.integer("port", 0)));
+    }
+
     private static boolean isCallable(JsonObject host) {
-        return host.text("ip", "").equals("127.0.0.1")
-                && host.flag("healthy", true)
+        return host.flag("healthy", true)
                 && host.flag("enabled", true)
                 && host.decimal("weight", 1) > 0;
     }
@@ -64,7 +68,7 @@ final class Callee {
         if (!hasStarted) {
             return;
         }
-        List<Integer> known = ports;
+        List<InetSocketAddress> known = instances;
         if (!known.isEmpty()
                 && answers(known.get(ThreadLocalRandom.current().nextInt(known.size())))) {
             counts.succeeded().increment();
@@ -73,8 +77,8 @@ final class Callee {
         }
     }
 
-    private static boolean answers(int port) {
-        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+    private static boolean answers(InetSocketAddress instance) {
+        try (var socket = new Socket(instance.getAddress(), instance.getPort())) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             return socket.getInputStream().read() >= 0;
         } catch (IOException _) {

@@ -3,6 +3,7 @@ package dev.pharos.server.cli.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.bootstrap.process.TerminalLanguage;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -57,7 +58,7 @@ final class DemoKeys {
     private void run() throws IOException, InterruptedException {
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> nodes.forEach(DemoNode::cancelStart)));
-        Shop.open(relays, counts);
+        Shop.open(relays, nodes.stream().map(node -> node.port() + GRPC_OFFSET).toList(), counts);
         Thread.ofPlatform().daemon().start(this::readKeys);
         while (true) {
             refresh();
@@ -109,12 +110,12 @@ final class DemoKeys {
         relays.forEach(Relay::cut);
         line.tell(
                 new Phrase(
-                        "The shop is cut off from the registry. It calls the"
-                                + " instances that it knows."));
+                        "The providers are cut off from the registry, but the consumers are not."
+                                + " The nodes will notice it within half a minute."));
     }
 
     private void repair() throws IOException, InterruptedException {
-        line.tell(new Phrase("Reconnecting the shop, and starting any dead nodes ..."));
+        line.tell(new Phrase("Reconnecting the providers, and starting any dead nodes ..."));
         relays.forEach(Relay::repair);
         for (DemoNode node : nodes) {
             node.start();
@@ -150,13 +151,31 @@ final class DemoKeys {
             state.add(new Phrase("{count} starting").with("count", starting));
         }
         if (relays.getFirst().isCut()) {
-            state.add(new Phrase("shop cut off"));
+            state.add(describeCut());
         }
         line.show(
                 state,
                 new Phrase("calls: {succeeded} ok, {failed} failed")
                         .with("succeeded", counts.succeeded().sum())
                         .with("failed", counts.failed().sum()));
+    }
+
+    /** Counts the unconfirmed instances, as soon as the nodes have noticed the cut. */
+    private Phrase describeCut() {
+        List<JsonObject> services =
+                answering.stream()
+                        .limit(1)
+                        .flatMap(status -> status.node().services().stream())
+                        .filter(service -> Shop.provides(service.text("serviceName", "")))
+                        .toList();
+        long listed = services.stream().mapToLong(one -> one.number("instanceCount", 0)).sum();
+        long kept = services.stream().mapToLong(one -> one.number("unconfirmedCount", 0)).sum();
+        boolean isNoticed = !services.isEmpty() && (kept > 0 || listed < Shop.PROVIDERS);
+        return isNoticed
+                ? new Phrase("{all} cut off, {kept} kept")
+                        .with("all", Shop.PROVIDERS)
+                        .with("kept", kept)
+                : new Phrase("providers cut off");
     }
 
     private static Phrase describe(DemoNode.Status leader) {

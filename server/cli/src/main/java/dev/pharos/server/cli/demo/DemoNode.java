@@ -7,6 +7,7 @@ import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.folder.DataFolder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -52,9 +53,23 @@ final class DemoNode {
                 .map(details -> details.phrase("cause"));
     }
 
+    /** Returns the services of the default group, with the numbers of their instances. */
+    List<JsonObject> services() {
+        return ask(
+                        "/v3/console/ops/service/list",
+                        Map.of("group", "^DEFAULT_GROUP$", "pageSize", "500"))
+                .object("data")
+                .orElse(JsonObject.EMPTY)
+                .objects("pageItems");
+    }
+
     private JsonObject ask(String path) {
+        return ask(path, Map.of());
+    }
+
+    private JsonObject ask(String path, Map<String, String> query) {
         try {
-            String body = NodeCommand.localClient(data).find(path, Map.of()).body();
+            String body = NodeCommand.localClient(data).find(path, query).body();
             return body.startsWith("{") ? Json.parse(body) : JsonObject.EMPTY;
         } catch (IOException _) {
             return JsonObject.EMPTY;

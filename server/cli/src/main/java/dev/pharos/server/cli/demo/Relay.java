@@ -7,7 +7,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 
-/** Forwards the shop's connections to one node, and can fail like a network. Thread-safe. */
+/** Forwards the providers' connections to one node, and can fail like a network. Thread-safe. */
 final class Relay {
     private static final int BUFFER_BYTES = 8192;
 

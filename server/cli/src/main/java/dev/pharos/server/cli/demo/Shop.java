@@ -8,7 +8,6 @@ import dev.pharos.server.api.grpc.SampleConnection;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
@@ -22,7 +21,10 @@ import java.util.concurrent.locks.LockSupport;
  * registers, listens to its configuration, and calls the services that it has subscribed to. If its
  * node fails, it moves to the next node.
  *
- * @param machine the address that this process reports, as if it had its own machine
+ * <p>The process registers through a {@link Relay}. As a consumer, it also has a direct connection
+ * to a node. So it learns what the registry does with the providers while the relays are cut.
+ *
+ * @param machine the address that this process reports and registers
  */
 record Shop(String app, String machine, Map<String, Callee> callees, ServerSocket server) {
     private static final Duration PAUSE = Duration.ofSeconds(2);
@@ -39,18 +41,35 @@ record Shop(String app, String machine, Map<String, Callee> callees, ServerSocke
                     "payments",
                     "inventory");
 
-    /** Runs two processes of each application until the JVM ends. */
-    static void open(List<Relay> nodes, Callee.Counts counts) throws IOException {
-        for (int number = 0; number < 2 * APPS.size(); number++) {
+    /** The number of processes. Each process registers one instance. */
+    static final int PROVIDERS = 2 * APPS.size();
+
+    /** Returns whether the shop provides a service of the default group. */
+    static boolean provides(String service) {
+        return APPS.stream().anyMatch(names -> CommaList.parse(names).getFirst().equals(service));
+    }
+
+    /**
+     * Runs two processes of each application until the JVM ends.
+     *
+     * @param grpcPorts the ports at which the consumers reach the nodes without a relay
+     */
+    static void open(List<Relay> nodes, List<Integer> grpcPorts, Callee.Counts counts)
+            throws IOException {
+        for (int number = 0; number < PROVIDERS; number++) {
             List<String> names = CommaList.parse(APPS.get(number / 2));
-            var server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+            String machine = Machines.ip(number + 1);
+            var server = new ServerSocket(0, 0, Machines.locate(machine).orElseThrow());
             Map<String, Callee> callees =
                     names.stream().skip(1).collect(toMap(name -> name, _ -> new Callee(counts)));
-            Shop shop = new Shop(names.getFirst(), "127.0.1." + (number + 1), callees, server);
+            Shop shop = new Shop(names.getFirst(), machine, callees, server);
             int first = number;
             Thread.startVirtualThread(shop::answerCalls);
             Thread.startVirtualThread(shop::makeCalls);
             Thread.startVirtualThread(() -> shop.run(nodes, first));
+            if (!callees.isEmpty()) {
+                Thread.startVirtualThread(() -> shop.pollLists(grpcPorts, first));
+            }
         }
     }
 
@@ -76,7 +95,9 @@ record Shop(String app, String machine, Map<String, Callee> callees, ServerSocke
         return node.ask(
                 "InstanceRequest",
                 service(app)
-                        + ",'type':'registerInstance','instance':{'ip':'127.0.0.1','port':"
+                        + ",'type':'registerInstance','instance':{'ip':'"
+                        + machine
+                        + "','port':"
                         + server.getLocalPort()
                         + "}");
     }
@@ -109,6 +130,36 @@ record Shop(String app, String machine, Map<String, Callee> callees, ServerSocke
                             + ",'lockInstance':{'key':'stock-count','lockType':'NACOS_LOCK'"
                             + ",'expiredTime':30000}");
         }
+    }
+
+    /**
+     * Asks for the lists of instances on a direct connection. A subscription on this connection
+     * would appear as a second application in the console's map of dependencies.
+     */
+    private void pollLists(List<Integer> grpcPorts, int first) {
+        for (int next = first; !server.isClosed(); next++) {
+            int port = grpcPorts.get(next % grpcPorts.size());
+            try (var node = new SampleConnection(port, app, machine, TIMEOUT, _ -> {})) {
+                while (poll(node)) {
+                    LockSupport.parkNanos(CALL_INTERVAL.toNanos());
+                }
+            } catch (IOException _) {
+                // The node has failed, so the loop goes on with the next node.
+            }
+            LockSupport.parkNanos(PAUSE.toNanos() / 10);
+        }
+    }
+
+    /** Returns whether the node has sent all lists. */
+    private boolean poll(SampleConnection node) throws IOException {
+        for (String callee : callees.keySet()) {
+            String response = node.call("ServiceQueryRequest", service(callee));
+            if (!Json.parse(response).has("serviceInfo")) {
+                return false;
+            }
+            receive(response);
+        }
+        return true;
     }
 
     /** Keeps the list of instances, if a response or a push contains such a list. */

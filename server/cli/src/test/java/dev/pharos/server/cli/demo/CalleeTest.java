@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.api.json.Json;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
@@ -16,9 +15,9 @@ final class CalleeTest {
 
     @Test
     void callsFromTheNewestListEvenIfItIsEmpty() throws IOException {
-        try (var server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+        try (var server = new ServerSocket(0, 0, Machines.locate("127.0.1.3").orElseThrow())) {
             Thread.startVirtualThread(() -> answer(server));
-            String host = "{'ip':'127.0.0.1','port':" + server.getLocalPort();
+            String host = "{'ip':'127.0.1.3','port':" + server.getLocalPort();
 
             assertThat(callAfter(1, "")).as("before the start").containsExactly(0, 0);
             assertThat(callAfter(3, host + "}")).containsExactly(1, 0);
@@ -26,6 +25,13 @@ final class CalleeTest {
             assertThat(callAfter(4, "")).containsExactly(2, 1);
             assertThat(callAfter(5, host + ",'healthy':false}")).containsExactly(2, 2);
         }
+    }
+
+    @Test
+    void locatesOnlyTheAddressesOfThisMachine() {
+        assertThat(Machines.locate("127.0.0.1")).isPresent();
+        assertThat(List.of("192.0.2.7", "127.0.1.1.example", "127.0.1.999", ""))
+                .allMatch(ip -> Machines.locate(ip).isEmpty());
     }
 
     /** Returns the numbers of successful and failed calls. */
