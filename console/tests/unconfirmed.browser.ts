@@ -60,5 +60,5 @@ test('marks unconfirmed instances without a reload, and removes them', async () 
   await row.getByText('unconfirmed').waitFor({ state: 'detached' });
   await page.getByRole('tab', { name: 'Events' }).click();
   await expectThree('An operator has removed the unconfirmed instances');
-  await expectThree('The connections of several clients broke together');
+  await expectThree('The connection of its client has broken');
 });

@@ -13,9 +13,9 @@ const RESULTS: Record<CheckResult['result'], Text> = {
 };
 
 export const LOST_CONTACTS: Record<Unconfirmed['reason'], Text> = {
-  CONNECTIONS_BROKE: 'The connections of several clients broke together',
-  CLIENTS_SILENT: 'Several clients fell silent together',
-  NODE_RESTARTED: 'Several clients have not reconnected after a node restarted',
+  CONNECTIONS_BROKE: 'The connection of its client has broken',
+  CLIENTS_SILENT: 'Its client has fallen silent',
+  NODE_RESTARTED: 'Its client has not reconnected after a node restarted',
   NODE_UNREACHABLE: 'A node that the client may use is unreachable',
 };
 

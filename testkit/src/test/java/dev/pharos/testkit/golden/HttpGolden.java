@@ -57,7 +57,10 @@ final class HttpGolden {
     /** With {@code --all}, the nodes have the start and the heap of real ones. */
     private static final boolean AS_PROCESSES = Boolean.getBoolean("tests.long");
 
-    /** Settings of the recorded servers: their address, and which details they show. */
+    /**
+     * Settings of the recorded servers: their address, which details they show, and that they keep
+     * no unconfirmed instances.
+     */
     private static final Map<String, String> AS_RECORDED =
             Map.of(
                     "nacos.inetutils.ip-address",
@@ -65,7 +68,9 @@ final class HttpGolden {
                     "management.endpoints.web.exposure.include",
                     "health",
                     "pharos.auth.first-admin",
-                    "false");
+                    "false",
+                    "pharos.registry.unconfirmed-max",
+                    "0");
 
     private static final Map<String, String> WITHOUT_LOGIN =
             Map.of(

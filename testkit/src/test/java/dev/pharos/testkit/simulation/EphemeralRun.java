@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.fail;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.replication.EphemeralSnapshot;
 import dev.pharos.core.replication.ReplicaState;
 import dev.pharos.core.replication.ReplicatedEntry;
 import dev.pharos.core.replication.VersionVector;
 import dev.pharos.server.fixtures.VirtualTime;
-import dev.pharos.server.spi.naming.Prober;
 import dev.pharos.testkit.simulation.SimClient.Wanted;
 import dev.pharos.testkit.simulation.SimNode.Folder;
 import java.time.Duration;
@@ -24,8 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
@@ -43,11 +39,11 @@ final class EphemeralRun {
     /** Time after a registration until all nodes show it, if its node lives. */
     private static final long LATEST = HEALED.toMillis();
 
-    /**
-     * Time after which the connections of a dead node are given up: 30 s, and the time to notice
-     * its death.
-     */
-    private static final Duration GRACE = Duration.ofSeconds(40);
+    /** These clients answer no roll call, so a dead client stays unconfirmed for this time. */
+    private static final Duration UNCONFIRMED = Duration.ofSeconds(5);
+
+    /** Time after which the connections of a dead node are given up. */
+    private static final Duration GRACE = Duration.ofSeconds(45).plus(UNCONFIRMED);
 
     /** Time after that until instances are removed whose clients have died or not returned. */
     private static final Duration EXPIRED = Duration.ofSeconds(90);
@@ -226,19 +222,12 @@ final class EphemeralRun {
                         + folder.ephemeralSnapshot().isPresent()
                         + " n="
                         + folder.starts());
-        nodes.put(id, new SimNode(time, network, ids, id, folder).replicateAfter(Duration.ZERO));
-        node(id).observe(
-                        (_, ip, _, _) -> probe(ip), new OutageRun.Connections(node(id), List.of()));
-        folders.put(id, new Folder(folder.ephemeralSnapshot(), folder.starts() + 1));
-    }
+        nodes.put(
+                id,
+                new SimNode(time, network, ids, id, folder, UNCONFIRMED)
+                        .replicateAfter(Duration.ZERO));
 
-    /** A provider listens on its port until it deregisters or dies. */
-    private CompletionStage<Prober.Outcome> probe(String ip) {
-        boolean listens =
-                clients.stream()
-                        .anyMatch(one -> one.ip.equals(ip) && !one.isDead() && !one.isOut());
-        return CompletableFuture.completedStage(
-                new Prober.Outcome(listens ? Result.ALIVE : Result.REFUSED));
+        folders.put(id, new Folder(folder.ephemeralSnapshot(), folder.starts() + 1));
     }
 
     /** Replaces the folder of a node by that of an earlier run, or an empty one. */

@@ -60,10 +60,11 @@ final class NewProvidersSim {
     }
 
     @Test
-    void dropsALoneProviderOfAnSdk() {
+    void keepsTheOnlyProviderOfAServiceAsUnconfirmed() {
         var _ = service().register(SDK, SHOP, PROVIDERS.getFirst());
-        time.pass(ofSeconds(17));
-        assertUnhealthy(1);
+        time.pass(ofSeconds(20));
+
+        assertThat(nodes).allMatch(node -> node.unconfirmed().list().size() == 1);
     }
 
     @Test

@@ -5,99 +5,123 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.naming.ConnectionEnd;
-import dev.pharos.core.naming.HealthCheckState.Result;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
 import dev.pharos.server.fixtures.VirtualTime;
-import dev.pharos.server.spi.naming.Prober;
-import dev.pharos.server.spi.naming.SilentConnections;
-import dev.pharos.testkit.simulation.SimNode.Folder;
+import dev.pharos.server.state.StateSettings;
 import dev.pharos.testkit.simulation.SimProvider.Life;
+import dev.pharos.testkit.simulation.SimProvider.Role;
+import dev.pharos.testkit.simulation.SimProvider.Sdk;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.Random;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * A fleet that suffers faults of the registry and deaths of providers. The judge knows which
- * providers are alive, and reads only the lists that the nodes give to consumers.
+ * A fleet that suffers faults and deaths. A seed gives the same events with and without the
+ * protection. With the protection, the run also checks the promises of the manual. It reads only
+ * the lists that the nodes give to consumers.
  */
 final class OutageRun {
-    private static final int SERVICES = 6;
-    private static final int MACHINES = 3;
-    private static final Duration POLL = ofSeconds(1);
-    private static final Duration LONGEST_FAULT = ofSeconds(285);
+    private static final List<Integer> REPLICAS = List.of(1, 2, 3, 3, 4, 6);
+    private static final List<ServiceName> SERVICES =
+            IntStream.range(0, REPLICAS.size()).mapToObj(EphemeralRun::service).toList();
+    private static final Duration LONGEST_FAULT = ofSeconds(240);
 
     /** The pause after an event, in which all clients return. */
-    private static final Duration CALM = ofSeconds(60);
+    private static final Duration CALM = ofSeconds(100);
 
-    /** The longest times until a dead provider leaves: a second more than without protection. */
-    private static final Duration AFTER_CLOSE = ofSeconds(1);
+    /** The longest times until a dead provider leaves: two seconds more than with Nacos. */
+    private static final Duration AFTER_KILL = ofMillis(2_700);
 
-    /**
-     * The documented exception: a node that has lost all its gRPC providers waits for the reports
-     * of other nodes, unless the ports refuse connections.
-     */
-    private static final Duration AFTER_ALL_CLOSES_OF_A_NODE = ofMillis(5_500);
+    private static final Duration AFTER_NO_HEARTBEAT = ofSeconds(17);
+    private static final Duration AFTER_SILENCE = ofSeconds(27);
+    private static final Duration AFTER_NODE_FAILURE = ofSeconds(45);
 
-    private static final Duration AFTER_NO_HEARTBEAT = ofMillis(17_200);
-    private static final Duration AFTER_SILENCE = ofSeconds(26);
+    /** The HTTP clients that wait for a paused node stay listed during a pause of this length. */
+    private static final Duration SHORT_PAUSE = ofSeconds(25);
 
     private enum Event {
         PROXY_RESTARTS,
         PROXY_HANGS,
+        PROXY_DROPS_ONE_NODE,
         ONE_SERVICE_IS_CUT_OFF,
         NODES_PAUSE,
+        NODE_PAUSES,
         NODES_RESTART_BEHIND_A_DEAD_PROXY,
         NODE_IS_KILLED,
+        NODE_IS_DRAINED,
         NODE_IS_CUT_OFF,
-        PROVIDER_DIES,
-        MACHINE_DIES,
-        SERVICE_IS_KILLED,
-        PROVIDER_LEAVES_DURING_A_FAULT,
-        PROVIDER_DIES_BEFORE_A_ROLLING_RESTART
+        ROOMS_ARE_CUT,
+        PROVIDERS_DIE,
+        SERVICE_DIES,
+        ADDRESSES_ARE_REUSED,
+        MACHINE_REBOOTS,
+        PROVIDERS_DIE_DURING_A_FAULT,
+        PROVIDER_DIES_WITH_ITS_NODE
     }
 
+    private final OutageWorld world;
     private final VirtualTime time;
-    private final SimulatedNetwork network;
-    private final boolean canProbe;
-    private final List<NodeId> ids;
-    private final Map<NodeId, SimNode> nodes = new TreeMap<>();
-    private final List<SimProvider> providers = new ArrayList<>();
+    private final Random script;
+    private final boolean isProtected;
+    private final boolean hasOneRoute;
+    private final boolean hasPython;
+    private final boolean hasHeartbeats;
+
+    /** The time to return of the slowest SDK, plus the interval of heartbeats and checks. */
+    private final Duration returnTime;
+
+    private final FailedCalls calls;
     private final List<String> history = new ArrayList<>();
 
-    /** The providers that consumers must see. */
-    private final List<SimProvider> expected = new ArrayList<>();
+    /** The providers that every node must list, as long as they live. */
+    private List<SimProvider> expected = List.of();
 
-    private List<SimProvider> blocked = List.of();
+    /** The services that must keep a living provider in every list. */
+    private List<ServiceName> served = List.of();
 
-    /** False in a partition without probes, in which a service only needs some living provider. */
-    private boolean needsEveryProvider = true;
+    /** 28 consecutive seeds cover all combinations of routes and SDKs. */
+    OutageRun(long seed, boolean isProtected) {
+        this.isProtected = isProtected;
+        Duration max = isProtected ? StateSettings.STANDARD.unconfirmedMax() : Duration.ZERO;
+        world = new OutageWorld(seed, seed % 5 == 4 ? 1 : 3, max);
+        time = world.time;
+        script = new Random(new Random(seed).nextLong());
+        List<Route> routes = List.of(Route.values());
+        int layout = (int) (seed % (routes.size() + 1));
+        hasOneRoute = layout < routes.size();
+        List<Sdk> sdks =
+                switch ((int) (seed % 4)) {
+                    case 0 -> List.of(Sdk.JAVA_GRPC);
+                    case 1 -> List.of(Sdk.JAVA_HTTP);
+                    case 2 -> List.of(Sdk.JAVA_GRPC, Sdk.JAVA_HTTP);
+                    default -> List.of(Sdk.JAVA_GRPC, Sdk.PYTHON_GRPC);
+                };
+        hasPython = sdks.contains(Sdk.PYTHON_GRPC);
+        hasHeartbeats = sdks.contains(Sdk.JAVA_HTTP);
+        returnTime = ofSeconds(hasPython ? 44 : hasHeartbeats ? 18 : 14);
+        addProviders(hasOneRoute ? List.of(routes.get(layout)) : routes, sdks);
+        calls = new FailedCalls(world, SERVICES, returnTime);
+    }
 
-    private int starts;
-    private int probes;
-
-    /** Twelve consecutive seeds cover all combinations of cluster size, probes and protocols. */
-    OutageRun(long seed) {
-        time = new VirtualTime(seed);
-        network = new SimulatedNetwork(time, new SimulatedNetwork.Reliability(0, ofMillis(20)));
-        // A repeated heartbeat would look like a later sign of life.
-        network.stopRepeating();
-        canProbe = seed % 2 == 0;
-        int size = seed / 2 % 2 == 0 ? 3 : 1;
-        ids = IntStream.range(0, size).mapToObj(i -> new NodeId("n" + i)).toList();
-        ids.forEach(this::start);
-        for (int i = 0; i < SERVICES * MACHINES; i++) {
-            boolean beats = seed % 3 == 0 || (seed % 3 == 1 && i % 5 < 2);
-            var service = EphemeralRun.service(i % SERVICES);
-            providers.add(new SimProvider(this, time, service, "10.0.0." + i, beats));
+    private void addProviders(List<Route> routes, List<Sdk> sdks) {
+        boolean isProxyMachineFree = true;
+        for (int s = 0; s < SERVICES.size(); s++) {
+            for (int replica = 0; replica < REPLICAS.get(s); replica++) {
+                Route route = routes.get(world.providers.size() % routes.size());
+                Role role = new Role(SERVICES.get(s), any(sdks), route, replica % 2);
+                if (route == Route.PROXY_ON_A_PROVIDER && isProxyMachineFree) {
+                    isProxyMachineFree = false;
+                    world.add(role, Route.PROXY_MACHINE);
+                } else {
+                    world.add(role);
+                }
+            }
         }
     }
 
@@ -105,249 +129,359 @@ final class OutageRun {
         return history;
     }
 
-    void run(Duration length) {
+    FailedCalls run(int events) {
         time.pass(CALM);
+        world.onPush(this::judge);
         poll();
-        while (time.millis() < length.toMillis()) {
-            expected.clear();
-            expected.addAll(providers);
-            Event event = any(List.of(Event.values()));
-            history.add(time.millis() + " " + event);
-            happen(event);
-            history.add(time.millis() + " repair");
-            blocked = List.of();
-            network.heal();
-            providers.forEach(one -> one.become(Life.ALIVE));
+        List<Event> left = new ArrayList<>();
+        for (int i = 0; i < events; i++) {
+            if (left.isEmpty()) {
+                left.addAll(List.of(Event.values()));
+                Collections.shuffle(left, script);
+            }
+            List<SimProvider> before = world.living();
+            expected = before;
+            served = SERVICES;
+            Event event = left.removeLast();
+            history.add(time.millis() / 1_000 + " s: " + event);
+            happen(event, between(ofMillis(100), any(List.of(ofSeconds(30), LONGEST_FAULT))));
+            history.add(time.millis() / 1_000 + " s: repair");
+            world.repair();
+            calls.excuse(returnTime);
+            replace(before);
             time.pass(CALM);
-            needsEveryProvider = true;
-            nodes.values().forEach(node -> assertThat(node.unconfirmed().list()).isEmpty());
+            settle();
+        }
+        return calls;
+    }
+
+    /** Starts new providers until each service has its former size. */
+    private void replace(List<SimProvider> before) {
+        for (SimProvider one : before) {
+            ServiceName service = one.role.service();
+            if (!one.isAlive()
+                    && world.living(service).size() < REPLICAS.get(SERVICES.indexOf(service))) {
+                world.add(one.role);
+            }
         }
     }
 
-    private void happen(Event event) {
-        Duration length = time.between(ofMillis(100), any(List.of(ofSeconds(30), LONGEST_FAULT)));
+    /** Checks that each node lists exactly the living providers. */
+    private void settle() {
+        for (SimNode node : isProtected ? world.serving() : List.<SimNode>of()) {
+            for (ServiceName service : SERVICES) {
+                assertThat(node.instances(service).stream().map(Instance::ip))
+                        .as("%s at %s", service, node.id)
+                        .containsExactlyInAnyOrderElementsOf(
+                                world.living(service).stream()
+                                        .map(one -> one.instance.ip())
+                                        .toList());
+            }
+            assertThat(node.unconfirmed().list()).isEmpty();
+        }
+    }
+
+    private void happen(Event event, Duration length) {
+        NodeId node = any(world.ids);
+        boolean isCluster = world.ids.size() > 1;
+        Route route = any(world.living()).role.route();
         switch (event) {
-            case PROXY_RESTARTS -> killProxy(length);
-            case PROXY_HANGS -> block(providers, length);
-            case ONE_SERVICE_IS_CUT_OFF -> block(serviceOf(any(providers)), length);
-            case NODES_PAUSE -> {
-                nodes.values().forEach(node -> node.pause(length));
-                time.pass(length);
+            case PROXY_RESTARTS -> failRoute(route, true, length);
+            case PROXY_HANGS -> failRoute(route, false, length);
+            case PROXY_DROPS_ONE_NODE -> dropNode(node, length);
+            case ONE_SERVICE_IS_CUT_OFF -> cutOffService(any(SERVICES), length);
+            case NODES_PAUSE -> pause(world.ids, length);
+            case NODE_PAUSES -> pause(List.of(node), length);
+            case NODES_RESTART_BEHIND_A_DEAD_PROXY -> restartBehindDeadProxy(length);
+            case NODE_IS_KILLED -> stop(node, length);
+            case NODE_IS_DRAINED -> {
+                if (isCluster) {
+                    world.drain(node);
+                    time.pass(ofSeconds(5));
+                    stop(node, length);
+                }
             }
-            case NODES_RESTART_BEHIND_A_DEAD_PROXY -> {
-                blocked = providers;
-                restart(ids, ofSeconds(3));
-                time.pass(length);
-            }
-            case NODE_IS_KILLED -> restart(List.of(any(ids)), length);
-            case NODE_IS_CUT_OFF -> cutOff(any(ids), length);
-            case PROVIDER_DIES -> {
-                int before = probes;
-                die(List.of(any(providers)), anyDeath());
-                assertThat(probes).as("probes for a lone client").isEqualTo(before);
-            }
-            case MACHINE_DIES -> {
-                int first = SERVICES * time.random().nextInt(MACHINES);
-                die(providers.subList(first, first + SERVICES), anyDeath());
-            }
-            case SERVICE_IS_KILLED ->
-                    die(canProbe ? serviceOf(any(providers)) : List.of(), Life.KILLED);
-            case PROVIDER_LEAVES_DURING_A_FAULT -> leaveDuringFault();
-            case PROVIDER_DIES_BEFORE_A_ROLLING_RESTART -> dieBeforeRollingRestart();
+            case NODE_IS_CUT_OFF -> cutOff(node, length);
+            case ROOMS_ARE_CUT -> cutRooms(length);
+            case PROVIDERS_DIE -> die(some(1 + script.nextInt(8)), anyDeath());
+            case SERVICE_DIES -> die(world.living(any(SERVICES)), anyDeath());
+            case ADDRESSES_ARE_REUSED -> reuseAddresses();
+            case MACHINE_REBOOTS -> reboot(some(3), length);
+            case PROVIDERS_DIE_DURING_A_FAULT -> dieDuringFault(route, length);
+            case PROVIDER_DIES_WITH_ITS_NODE -> dieWithNode(node, length);
         }
     }
 
-    private void killProxy(Duration length) {
-        providers.forEach(one -> one.close(ConnectionEnd.BROKEN));
-        block(providers, length);
+    private void mayHideProviders() {
+        expected = List.of();
     }
 
-    private void block(List<SimProvider> some, Duration length) {
-        blocked = some;
+    private void failRoute(Route route, boolean closes, Duration length) {
+        // With one address for each provider, nothing shows that they share a load balancer.
+        if (!hasOneRoute || route == Route.DIRECT) {
+            mayHideProviders();
+        }
+        Predicate<SimProvider> isOnRoute = one -> one.role.route() == route;
+        if (closes && route != Route.DIRECT) {
+            world.providers.stream().filter(isOnRoute).forEach(SimProvider::loseConnection);
+        }
+        world.block((one, _) -> isOnRoute.test(one));
         time.pass(length);
     }
 
-    /**
-     * Cuts a node off from its peers. Some of its clients move, and the others know no other node.
-     */
+    /** The proxies give up one node, as after a failed health check. */
+    private void dropNode(NodeId id, Duration length) {
+        mayHideProviders();
+        List<SimProvider> proxied =
+                world.living().stream()
+                        .filter(
+                                one ->
+                                        one.role.route() != Route.DIRECT
+                                                && one.isConnectedTo(world.node(id)))
+                        .toList();
+        // A single broken connection on a working path looks like a death.
+        served =
+                SERVICES.stream()
+                        .filter(
+                                service ->
+                                        proxied.stream()
+                                                .noneMatch(
+                                                        one ->
+                                                                one.role.service().equals(service)
+                                                                        && isAloneOnPath(
+                                                                                one, proxied)))
+                        .toList();
+        proxied.forEach(SimProvider::loseConnection);
+        time.pass(length);
+    }
+
+    private static boolean isAloneOnPath(SimProvider provider, List<SimProvider> all) {
+        return all.stream().filter(one -> one.path().equals(provider.path())).count() == 1;
+    }
+
+    /** A fault between the providers and their proxy looks like their death, so they are direct. */
+    private void cutOffService(ServiceName service, Duration length) {
+        mayHideProviders();
+        world.block(
+                (one, _) -> one.role.service().equals(service) && one.role.route().keepsAddress());
+        time.pass(length);
+    }
+
+    private void pause(List<NodeId> some, Duration length) {
+        boolean othersJudge = some.size() < world.ids.size();
+        if (othersJudge && (hasPython || hasHeartbeats) && length.compareTo(SHORT_PAUSE) > 0) {
+            mayHideProviders();
+        }
+        some.forEach(id -> world.pause(id, length));
+        time.pass(length);
+    }
+
+    private void restartBehindDeadProxy(Duration length) {
+        // A restarted node does not know which clients need the longer time to return.
+        if (hasPython) {
+            mayHideProviders();
+        }
+        world.block((_, _) -> true);
+        world.ids.forEach(world::kill);
+        time.pass(ofSeconds(3));
+        world.startStopped();
+        time.pass(length);
+    }
+
+    private void stop(NodeId id, Duration length) {
+        if (script.nextBoolean()) {
+            world.kill(id);
+        } else {
+            world.powerOff(id);
+            // The Python client notices a silent node late, and then waits for its timer.
+            if (hasPython) {
+                mayHideProviders();
+            }
+        }
+        time.pass(length);
+    }
+
     private void cutOff(NodeId lonely, Duration length) {
-        needsEveryProvider = canProbe;
-        for (NodeId other : ids) {
-            if (!other.equals(lonely)) {
-                network.cut(lonely, other, SimulatedNetwork.Cut.DEAF);
-                network.cut(other, lonely, SimulatedNetwork.Cut.DEAF);
-            }
-        }
+        mayHideProviders();
+        world.cutOff(lonely);
         time.pass(ofSeconds(8));
-        for (SimProvider one : providers) {
-            if (one.isConnectedTo(nodes.get(lonely)) && time.random().nextBoolean()) {
-                one.close(ConnectionEnd.MOVED);
+        for (SimProvider one : world.living()) {
+            if (script.nextBoolean() && one.isConnectedTo(world.node(lonely))) {
+                one.move();
             }
         }
         time.pass(length);
+    }
+
+    private void cutRooms(Duration length) {
+        if (world.ids.size() > 1) {
+            mayHideProviders();
+            // A provider of the other room may stay listed, but no consumer can call it.
+            served = List.of();
+            world.cutRooms();
+            calls.excuse(AFTER_NODE_FAILURE);
+            time.pass(length);
+        }
     }
 
     private void die(List<SimProvider> victims, Life death) {
-        history.add(death + " " + victims.stream().map(one -> one.instance.ip()).toList());
+        kill(victims, death);
         for (SimProvider one : victims) {
-            Duration overGrpc = death == Life.KILLED ? afterClose(one, victims) : AFTER_SILENCE;
-            expectGone(one, one.sendsHeartbeats ? AFTER_NO_HEARTBEAT : overGrpc);
-        }
-        victims.forEach(one -> one.become(death));
-        time.pass(CALM);
-    }
-
-    private Duration afterClose(SimProvider killed, List<SimProvider> victims) {
-        List<SimProvider> ofItsNode =
-                nodes.values().stream()
-                        .filter(killed::isConnectedTo)
-                        .flatMap(node -> providers.stream().filter(one -> one.isConnectedTo(node)))
-                        .toList();
-        boolean isWholeNode = ofItsNode.size() >= 3 && victims.containsAll(ofItsNode);
-        return isWholeNode && !canProbe ? AFTER_ALL_CLOSES_OF_A_NODE : AFTER_CLOSE;
-    }
-
-    private void leaveDuringFault() {
-        block(providers, time.between(ofSeconds(10), CALM));
-        SimProvider leaving = any(providers);
-
-        expectGone(leaving, ofMillis(100));
-        expectGone(leaving, CALM);
-        leaving.deregisterAt(nodes.get(any(ids)));
-        time.pass(CALM);
-    }
-
-    /**
-     * Each restart changes the owners twice. If each change restarted the timeout, it would not
-     * end.
-     */
-    private void dieBeforeRollingRestart() {
-        SimProvider victim = any(providers);
-        if (victim.sendsHeartbeats && ids.size() > 1) {
-            victim.become(Life.FROZEN);
-            expectGone(victim, ofSeconds(27));
-            time.pass(ofSeconds(10));
-            for (NodeId id : ids) {
-                restart(List.of(id), ofSeconds(5));
-                time.pass(ofSeconds(10));
+            Duration usual = usualTime(one, death);
+            boolean isClose = usual.equals(AFTER_KILL);
+            if ((isClose && one.role.route().keepsAddress())
+                    || hasThirdLeft(one, victims, other -> !isClose || !other.sendsHeartbeats())) {
+                expectGone(one, usual);
+            } else if (hasThirdLeft(one, victims, _ -> true)
+                    || world.living().stream().anyMatch(other -> other.path().equals(one.path()))) {
+                // Only heartbeats or other nodes show that the path works.
+                expectGone(one, isClose ? returnTime : usual);
+                calls.excuse(isClose ? returnTime : Duration.ZERO);
             }
         }
+        time.pass(ofSeconds(60));
+    }
+
+    private void kill(List<SimProvider> victims, Life death) {
+        for (SimProvider one : victims) {
+            one.die(death);
+            calls.excuse(usualTime(one, death));
+        }
+        history.add(victims.toString());
+        served = served.stream().filter(service -> !world.living(service).isEmpty()).toList();
+    }
+
+    private static Duration usualTime(SimProvider dead, Life death) {
+        if (dead.sendsHeartbeats()) {
+            return AFTER_NO_HEARTBEAT;
+        }
+        return death == Life.KILLED ? AFTER_KILL : AFTER_SILENCE;
+    }
+
+    private boolean hasThirdLeft(
+            SimProvider dead, List<SimProvider> victims, Predicate<SimProvider> counts) {
+        ServiceName service = dead.role.service();
+        List<SimProvider> left = world.living(service);
+        long lost = victims.stream().filter(one -> one.role.service().equals(service)).count();
+        return 3 * left.stream().filter(counts).count() >= left.size() + lost;
+    }
+
+    /** Another service gets the addresses of all replicas, and later gives them up. */
+    private void reuseAddresses() {
+        List<SimProvider> old = world.living(SERVICES.get(1));
+        kill(old, anyDeath());
+        time.pass(ofSeconds(30));
+        List<SimProvider> tenants = new ArrayList<>();
+        for (SimProvider one : old) {
+            Role role = new Role(SERVICES.getLast(), one.sdk, one.role.route(), one.role.room());
+            tenants.add(world.add(role, one.instance.ip()));
+            expectGone(one, returnTime.plusSeconds(5));
+        }
+        time.pass(CALM);
+        die(tenants, Life.KILLED);
+    }
+
+    /** The providers of a machine fall silent, and later start again at their addresses. */
+    private void reboot(List<SimProvider> victims, Duration length) {
+        kill(victims, Life.SILENT);
+        time.pass(length);
+        victims.forEach(one -> world.add(one.role, one.instance.ip()));
+    }
+
+    private void dieDuringFault(Route route, Duration length) {
+        failRoute(route, script.nextBoolean(), length);
+        List<SimProvider> victims = some(3);
+        // The deaths can take the last listed providers of a service whose others are hidden.
+        served = expected.isEmpty() ? List.of() : served;
+        kill(victims, anyDeath());
+        calls.excuse(returnTime.plusSeconds(10));
+        time.pass(ofSeconds(5));
+        world.repair();
+        for (SimProvider one : victims) {
+            if (hasThirdLeft(one, victims, _ -> true)) {
+                // The living providers return, and then the dead provider has its time to return.
+                expectGone(one, returnTime.multipliedBy(2).plusSeconds(2));
+            }
+        }
+        time.pass(CALM);
+    }
+
+    private void dieWithNode(NodeId id, Duration length) {
+        List<SimProvider> victims = some(4);
+        boolean isCluster = world.ids.size() > 1;
+        if (hasPython) {
+            mayHideProviders();
+        }
+        world.powerOff(id);
+        kill(victims, Life.SILENT);
+        calls.excuse(isCluster ? AFTER_NODE_FAILURE : length.plus(AFTER_NODE_FAILURE));
+        for (SimProvider one : victims) {
+            if (isCluster && !hasPython && hasThirdLeft(one, victims, _ -> true)) {
+                expectGone(one, AFTER_NODE_FAILURE);
+                expectGone(one, AFTER_NODE_FAILURE.plus(length).plusSeconds(3));
+            }
+        }
+        time.pass(length);
+        world.repair();
+        time.pass(ofSeconds(50));
     }
 
     private void expectGone(SimProvider dead, Duration within) {
-        expected.remove(dead);
-        time.after(
-                within,
-                () ->
-                        assertThat(serving())
-                                .as("dead %s at %d ms", dead.instance.ip(), time.millis())
-                                .noneMatch(node -> isCallable(dead, node)));
+        if (isProtected) {
+            time.after(
+                    within,
+                    () ->
+                            assertThat(
+                                            world.serving().stream()
+                                                    .filter(node -> isCallable(dead, node))
+                                                    .map(node -> node.id))
+                                    .as("nodes that list %s after %s", dead, within)
+                                    .isEmpty());
+        }
     }
 
     /** Judges every list that a node pushes, so that even the shortest gap is found. */
     private void judge(SimNode node) {
-        if (!node.isFilled()) {
+        if (!isProtected) {
             return;
         }
-        for (SimProvider living : expected) {
-            if (!isCallable(living, node)
-                    && (needsEveryProvider
-                            || serviceOf(living).stream()
-                                    .noneMatch(one -> isCallable(one, node)))) {
-                fail("%s is missing at %s at %d ms", living.instance.ip(), node.id, time.millis());
+        for (SimProvider one : expected) {
+            if (one.isAlive() && !isCallable(one, node)) {
+                fail("%s is missing at %s at %d ms", one, node.id, time.millis());
+            }
+        }
+        for (ServiceName service : served) {
+            if (world.living(service).stream().noneMatch(one -> isCallable(one, node))) {
+                fail("%s has no living provider at %s at %d ms", service, node.id, time.millis());
             }
         }
     }
 
     /** Judges the answers to queries, which also covers nodes that have just started. */
     private void poll() {
-        serving().forEach(this::judge);
-        time.after(POLL, this::poll);
+        world.serving().forEach(this::judge);
+        time.after(ofSeconds(1), this::poll);
     }
 
     private static boolean isCallable(SimProvider provider, SimNode node) {
-        return node.isCallable(provider.service, provider.instance.address());
+        return node.isCallable(provider.role.service(), provider.instance.address());
     }
 
-    boolean isOpen(SimProvider provider) {
-        return !blocked.contains(provider);
-    }
-
-    /** Returns the node to which the proxy passes a new connection. */
-    Optional<SimNode> route(SimProvider provider) {
-        return Optional.of(serving())
-                .filter(all -> isOpen(provider) && !all.isEmpty())
-                .map(this::any);
-    }
-
-    private List<SimNode> serving() {
-        return nodes.values().stream().filter(node -> node.isFilled() && !node.isPaused()).toList();
-    }
-
-    private void restart(List<NodeId> some, Duration down) {
-        for (NodeId id : some) {
-            nodes.get(id).kill(true);
-            network.leave(id, true);
-        }
-        time.pass(down);
-        some.forEach(this::start);
-    }
-
-    private void start(NodeId id) {
-        var saved = Optional.ofNullable(nodes.get(id)).map(SimNode::latestSnapshot);
-        SimNode node = new SimNode(time, network, ids, id, new Folder(saved, starts++));
-        node.observe((_, ip, _, timeout) -> probe(ip, timeout), new Connections(node, providers));
-        node.onPush(_ -> judge(node));
-        nodes.put(id, node.replicateAfter(Duration.ZERO));
-    }
-
-    private CompletionStage<Prober.Outcome> probe(String ip, Duration timeout) {
-        probes++;
-        SimProvider provider =
-                providers.stream()
-                        .filter(one -> one.instance.ip().equals(ip))
-                        .findAny()
-                        .orElseThrow();
-        Result result = canProbe ? provider.life().port : Result.NOT_ALLOWED;
-        var outcome = new CompletableFuture<Prober.Outcome>();
-        time.after(
-                result == Result.NO_RESPONSE ? timeout : ofMillis(2),
-                () -> outcome.complete(new Prober.Outcome(result)));
-        return outcome;
-    }
-
-    record Connections(SimNode node, List<SimProvider> providers) implements SilentConnections {
-        @Override
-        public Map<ClientId, Duration> findSilent() {
-            Map<ClientId, Duration> silent = new TreeMap<>();
-            for (SimProvider one : providers) {
-                if (one.isConnectedTo(node)) {
-                    one.unusualSilence().ifPresent(time -> silent.put(one.connection(), time));
-                }
-            }
-            return silent;
-        }
-
-        @Override
-        public void closeReplaced(Collection<ClientId> connections) {
-            providers.stream()
-                    .filter(
-                            one ->
-                                    one.isConnectedTo(node)
-                                            && connections.contains(one.connection()))
-                    .forEach(one -> one.close(ConnectionEnd.REPLACED));
-        }
-    }
-
-    private List<SimProvider> serviceOf(SimProvider provider) {
-        return providers.stream().filter(one -> one.service.equals(provider.service)).toList();
+    private List<SimProvider> some(int count) {
+        List<SimProvider> all = new ArrayList<>(world.living());
+        Collections.shuffle(all, script);
+        return all.subList(0, count);
     }
 
     private Life anyDeath() {
-        return any(List.of(Life.KILLED, Life.FROZEN, Life.MACHINE_DEAD));
+        return any(List.of(Life.KILLED, Life.SILENT));
+    }
+
+    private Duration between(Duration least, Duration most) {
+        return ofMillis(script.nextLong(least.toMillis(), most.toMillis()));
     }
 
     private <T> T any(List<T> choices) {
-        return choices.get(time.random().nextInt(choices.size()));
+        return choices.get(script.nextInt(choices.size()));
     }
 }

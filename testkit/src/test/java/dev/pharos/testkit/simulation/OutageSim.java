@@ -1,7 +1,5 @@
 package dev.pharos.testkit.simulation;
 
-import java.time.Duration;
-import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -9,35 +7,38 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Checks in virtual time that living providers stay listed through faults, and that dead providers
- * leave in time. {@code -Dseed=} repeats a failure.
+ * Runs each seed in virtual time, with and without the protection of lost providers, and compares
+ * the calls that consumers would fail. {@code -Dseed=} repeats a failure.
  */
 final class OutageSim {
     @TestFactory
     Stream<DynamicTest> keepsLivingProvidersAndDropsDeadProviders() {
-        return runs(12, Duration.ofMinutes(20));
+        return runs(14, 8);
     }
 
     @TestFactory
     @Tag("all")
-    Stream<DynamicTest> keepsBothPromisesForHoursWithManySeeds() {
-        return runs(60, Duration.ofHours(2));
+    Stream<DynamicTest> keepsThePromisesThroughAllEventsWithManySeeds() {
+        return runs(140, 17);
     }
 
-    private static Stream<DynamicTest> runs(int count, Duration length) {
+    private static Stream<DynamicTest> runs(int count, int events) {
         Long chosen = Long.getLong("seed");
         LongStream seeds = chosen == null ? LongStream.range(0, count) : LongStream.of(chosen);
         return seeds.mapToObj(
-                seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed, length)));
+                seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed, events)));
     }
 
-    private static void run(long seed, Duration length) {
-        OutageRun run = new OutageRun(seed);
+    private static void run(long seed, int events) {
+        OutageRun run = new OutageRun(seed, true);
         try {
-            run.run(length);
+            FailedCalls with = run.run(events);
+            FailedCalls without = new OutageRun(seed, false).run(events);
+            with.assertNoWorseThan(without);
         } catch (AssertionError | RuntimeException broken) {
-            List<String> last = run.history().reversed().stream().limit(4).toList().reversed();
-            throw new AssertionError("repeat with -Dseed=" + seed + " " + last, broken);
+            String history = String.join("\n", run.history());
+            throw new AssertionError(
+                    "-Dseed=" + seed + ": " + broken.getMessage() + "\n" + history, broken);
         }
     }
 }

@@ -67,11 +67,13 @@ final class PauseSim {
 
     @Test
     void dropsHeartbeatsAfterALongPause() {
-        pause(ofSeconds(25));
-        assertThat(other.unconfirmed().list()).isNotEmpty();
+        pause(ofSeconds(30));
+        assertThat(other.unconfirmed().list()).hasSameSizeAs(PROVIDERS);
+
         sendHeartbeats();
         time.pass(ofSeconds(2));
-        assertThat(PROVIDERS).anyMatch(provider -> !other.isCallable(ORDERS, provider.address()));
+
+        assertThat(other.unconfirmed().list()).isNotEmpty();
     }
 
     private SimNode start(NodeId id) {

@@ -30,8 +30,7 @@ import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.log.StateMemoryLimits;
-import dev.pharos.server.spi.naming.Prober;
-import dev.pharos.server.spi.naming.SilentConnections;
+import dev.pharos.server.spi.naming.ProviderConnections;
 import dev.pharos.server.spi.naming.UnconfirmedInstances;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
@@ -82,6 +81,17 @@ final class SimNode {
             List<NodeId> all,
             NodeId id,
             Folder folder) {
+        this(time, network, all, id, folder, StateSettings.STANDARD.unconfirmedMax());
+    }
+
+    /** Creates a node that keeps unconfirmed instances for the given time. */
+    SimNode(
+            VirtualTime time,
+            SimulatedNetwork network,
+            List<NodeId> all,
+            NodeId id,
+            Folder folder,
+            Duration unconfirmedMax) {
         this.id = id;
         this.time = time;
         this.all = all;
@@ -90,7 +100,15 @@ final class SimNode {
         Duration ahead = Duration.ofMinutes(10).multipliedBy(all.indexOf(id) % 3 - 1L);
         this.runtime = new SimulatedRuntime(time, ahead);
         this.station = network.join(id);
-        StateSettings settings = StateSettings.STANDARD;
+        StateSettings standard = StateSettings.STANDARD;
+        StateSettings settings =
+                new StateSettings(
+                        standard.queueCapacity(),
+                        standard.sweepInterval(),
+                        standard.emptyServiceExpiry(),
+                        standard.removesExpired(),
+                        standard.grace(),
+                        unconfirmedMax);
         PushDispatcher dispatcher =
                 new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
         this.stateMachine = new NamingStateMachine(runtime, settings, dispatcher);
@@ -205,8 +223,8 @@ final class SimNode {
         return runtime.isPaused();
     }
 
-    void observe(Prober prober, SilentConnections connections) {
-        stateMachine.observe(prober, connections);
+    void observe(ProviderConnections connections) {
+        stateMachine.observe(connections);
     }
 
     /** Calls the listener whenever subscribers would get a new list. */

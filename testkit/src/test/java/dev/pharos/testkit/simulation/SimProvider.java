@@ -1,165 +1,220 @@
 package dev.pharos.testkit.simulation;
 
-import static dev.pharos.testkit.simulation.SimClient.CALLER;
-
-import dev.pharos.core.model.ClientId;
+import dev.pharos.core.contact.ReturnTime;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.ConnectionEnd;
-import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.server.fixtures.VirtualTime;
 import dev.pharos.server.service.naming.HeartbeatRequest;
-import java.time.Duration;
+import dev.pharos.server.spi.Caller;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 
-/** A provider behind a proxy, with the timing of the official Java client 1.4 or 2.5. */
+/** A provider with the timing of an official client. */
 final class SimProvider {
-    private static final Duration TICK = Duration.ofMillis(250);
     private static final long INTERVAL_MILLIS = 5_000;
 
     /** After this silence, three health checks have failed, and the client reconnects. */
     private static final long CLIENT_TIMEOUT_MILLIS = 14_000;
 
-    /** After these silences, the gRPC server reports the connection, and closes it. */
-    private static final long UNUSUAL_MILLIS = 7_000;
+    /** The Java client 1.4 waits this long for the answer to a heartbeat. */
+    private static final long READ_TIMEOUT_MILLIS = 50_000;
 
-    private static final long SERVER_TIMEOUT_MILLIS = 25_000;
+    enum Sdk {
+        JAVA_GRPC(ReturnTime.STANDARD, 3_000),
+        PYTHON_GRPC(ReturnTime.PYTHON_GRPC, 30_000),
+        JAVA_HTTP(ReturnTime.STANDARD, 0);
 
-    /** The state of the provider's process, with the result of a connection to its port. */
-    enum Life {
-        ALIVE(Result.ALIVE),
-        FROZEN(Result.ALIVE),
-        KILLED(Result.REFUSED),
-        MACHINE_DEAD(Result.NO_RESPONSE);
+        final ReturnTime returnTime;
 
-        final Result port;
+        /** The client registers again on a timer with this interval. */
+        private final long redoMillis;
 
-        Life(Result port) {
-            this.port = port;
+        Sdk(ReturnTime returnTime, long redoMillis) {
+            this.returnTime = returnTime;
+            this.redoMillis = redoMillis;
         }
     }
 
-    final ServiceName service;
+    enum Life {
+        ALIVE,
+
+        /** The kernel closes the connection. */
+        KILLED,
+
+        /** The process is frozen, or its machine is unplugged. No packet tells the node. */
+        SILENT
+    }
+
+    /** The properties of a provider that its replacement inherits. */
+    record Role(ServiceName service, Sdk sdk, Route route, int room) {}
+
+    final Role role;
+    final Sdk sdk;
     final Instance instance;
-    final boolean sendsHeartbeats;
-    private final OutageRun run;
-    private final VirtualTime time;
+    private final OutageWorld world;
+
+    /** The provider's own random numbers, so that it acts alike with and without protection. */
+    private final Random random;
+
     private Life life = Life.ALIVE;
-    private SimNode node;
-    private ClientId connection;
-    private int connections;
-    private long heardMillis;
+    private SimConnection connection;
+    private String path = "";
     private long nextMillis;
     private long redoMillis = Long.MAX_VALUE;
-    private boolean hasGivenUp;
+    private long contactMillis = Long.MIN_VALUE / 2;
+    private boolean mustReconnect;
+    private boolean hasRegistered;
+    private SimNode awaited;
 
-    SimProvider(OutageRun run, VirtualTime time, ServiceName service, String ip, boolean beats) {
-        this.run = run;
-        this.time = time;
-        this.service = service;
-        this.instance = Instance.at(service, ip, 80);
-        this.sendsHeartbeats = beats;
-        time.after(time.between(Duration.ZERO, Duration.ofSeconds(5)), this::tick);
+    SimProvider(OutageWorld world, Role role, String ip, long seed) {
+        this.world = world;
+        this.role = role;
+        this.sdk = role.sdk();
+        this.instance = Instance.at(role.service(), ip, 80);
+        this.random = new Random(seed);
+        this.nextMillis = world.time.millis() + random.nextLong(INTERVAL_MILLIS);
     }
 
-    Life life() {
-        return life;
+    boolean isAlive() {
+        return life == Life.ALIVE;
     }
 
-    ClientId connection() {
-        return connection;
+    boolean sendsHeartbeats() {
+        return sdk == Sdk.JAVA_HTTP;
     }
 
-    boolean isConnectedTo(SimNode at) {
-        return connection != null && node == at;
+    String path() {
+        return path;
     }
 
-    Optional<Duration> unusualSilence() {
-        return Optional.of(Duration.ofMillis(time.millis() - heardMillis))
-                .filter(silence -> silence.toMillis() > UNUSUAL_MILLIS);
+    boolean isConnectedTo(SimNode node) {
+        return connection != null && connection.isOpen() && connection.node == node;
     }
 
-    /** Changes the state of the process. A killed process loses its connection. */
-    void become(Life next) {
-        life = next;
-        if (next == Life.KILLED) {
-            close(ConnectionEnd.BROKEN);
+    /** Returns whether the provider is registered at a node that the given node can reach. */
+    boolean isInContactWith(SimNode node) {
+        return isAlive()
+                && hasRegistered
+                && world.time.millis() - contactMillis
+                        <= INTERVAL_MILLIS + OutageWorld.TICK.toMillis()
+                && world.reaches(this, node)
+                && (sendsHeartbeats()
+                        || (redoMillis == Long.MAX_VALUE
+                                && connection != null
+                                && connection.isOpen()
+                                && world.areConnected(connection.node, node)));
+    }
+
+    boolean answersOn(SimConnection asked) {
+        return isAlive() && asked == connection && world.reaches(this, asked.node);
+    }
+
+    void die(Life death) {
+        life = death;
+        if (death == Life.KILLED && connection != null && world.reaches(this, connection.node)) {
+            connection.close(ConnectionEnd.BROKEN, true);
         }
     }
 
-    /** Deregisters at a node over a new connection, and ends. The port stays open. */
-    void deregisterAt(SimNode at) {
-        life = Life.FROZEN;
-        if (sendsHeartbeats) {
-            at.service().deregister(CALLER, service, instance.ip(), instance.port(), true);
-        } else {
-            at.service().deregister(CALLER, service, nextConnection(), List.of(instance.address()));
-        }
-    }
-
-    /** Ends the connection, if the provider has a connection. */
-    void close(ConnectionEnd end) {
+    /** Ends the connection, as a failing proxy does. */
+    void loseConnection() {
         if (connection != null) {
-            if (node.isAlive()) {
-                node.service().disconnect(connection, end);
-            }
-            connection = null;
-            nextMillis = time.millis();
+            connection.close(ConnectionEnd.BROKEN, role.route() != Route.TRANSPARENT);
         }
     }
 
-    private void tick() {
-        time.after(TICK, this::tick);
-        long now = time.millis();
-        if (connection != null && !node.isAlive()) {
-            close(ConnectionEnd.BROKEN);
+    /** Follows the request of the provider's node to use another node. */
+    void move() {
+        if (isAlive() && connection != null) {
+            connection.close(ConnectionEnd.MOVED, true);
         }
-        if (life == Life.ALIVE && sendsHeartbeats) {
+    }
+
+    void tick(long now) {
+        if (isAlive() && sendsHeartbeats()) {
             beat(now);
-        } else if (life == Life.ALIVE) {
+        } else if (isAlive()) {
             keepConnected(now);
-        }
-        if (connection != null && !node.isPaused() && now - heardMillis >= SERVER_TIMEOUT_MILLIS) {
-            close(ConnectionEnd.TIMED_OUT);
         }
     }
 
     private void beat(long now) {
-        if (now >= nextMillis) {
+        if (awaited != null && !awaited.isPaused()) {
+            sendHeartbeat(awaited);
+            awaited = null;
             nextMillis = now + INTERVAL_MILLIS;
-            var beat = new HeartbeatRequest(instance.address(), Optional.of(instance));
-            run.route(this).ifPresent(at -> at.service().heartbeat(CALLER, service, beat));
         }
+        if (now < nextMillis) {
+            return;
+        }
+        Optional<SimNode> node = world.route(this, random, true);
+        awaited = node.filter(SimNode::isPaused).orElse(null);
+        nextMillis = now + INTERVAL_MILLIS + (awaited == null ? 0 : READ_TIMEOUT_MILLIS);
+        if (node.isPresent() && awaited == null) {
+            if (now - contactMillis > 2 * INTERVAL_MILLIS - OutageWorld.TICK.toMillis()) {
+                path = role.route().path(instance.ip(), random);
+                world.recordArrival();
+            }
+            contactMillis = now;
+            hasRegistered = true;
+            sendHeartbeat(node.get());
+        }
+    }
+
+    private void sendHeartbeat(SimNode node) {
+        var beat = new HeartbeatRequest(instance.address(), Optional.of(instance));
+        var _ = node.service().heartbeat(caller(), role.service(), beat);
     }
 
     private void keepConnected(long now) {
-        hasGivenUp |= connection == null || now - heardMillis > CLIENT_TIMEOUT_MILLIS;
-        if (connection != null && run.isOpen(this) && !node.isPaused()) {
+        boolean isReached = connection != null && world.reaches(this, connection.node);
+        if (isReached && connection.isOpen()) {
             if (now >= redoMillis) {
                 redoMillis = Long.MAX_VALUE;
-                node.service().register(CALLER, service, connection, List.of(instance));
+                hasRegistered = true;
+                world.recordArrival();
+                var _ =
+                        connection
+                                .node
+                                .service()
+                                .register(
+                                        caller(), role.service(), connection.id, List.of(instance));
             }
-            if (now - heardMillis >= INTERVAL_MILLIS) {
-                heardMillis = now;
+            if (connection.silentMillis() >= INTERVAL_MILLIS) {
+                connection.hear();
+                contactMillis = now;
             }
         }
-        if (hasGivenUp && now >= nextMillis) {
-            nextMillis = now + time.random().nextLong(INTERVAL_MILLIS);
-            run.route(this).ifPresent(at -> reconnect(at, now));
+        mustReconnect |=
+                connection == null
+                        || (!connection.isOpen() && world.noticesClose(this, connection.node))
+                        || connection.silentMillis() > CLIENT_TIMEOUT_MILLIS;
+        if (mustReconnect && now >= nextMillis) {
+            nextMillis = now + random.nextLong(INTERVAL_MILLIS);
+            world.route(this, random, false).ifPresent(node -> reconnect(node, now));
         }
     }
 
-    private void reconnect(SimNode at, long now) {
-        close(ConnectionEnd.REPLACED);
-        node = at;
-        connection = nextConnection();
-        heardMillis = now;
-        redoMillis = now + time.random().nextLong(3_000);
-        hasGivenUp = false;
+    private void reconnect(SimNode node, long now) {
+        if (connection != null && world.reaches(this, connection.node)) {
+            connection.close(ConnectionEnd.REPLACED, true);
+        }
+        path = role.route().path(instance.ip(), random);
+        connection = world.connect(this, node, path);
+        contactMillis = now;
+        redoMillis = now + (hasRegistered ? random.nextLong(sdk.redoMillis) : 0);
+        mustReconnect = false;
     }
 
-    private ClientId nextConnection() {
-        return ClientId.connection(instance.ip() + "-" + ++connections);
+    private Caller caller() {
+        return new Caller(path, SimClient.CALLER.agent(), "", "");
+    }
+
+    @Override
+    public String toString() {
+        return "%s of %s (%s, %s, room %d, %s)"
+                .formatted(
+                        instance.ip(), role.service().name(), sdk, role.route(), role.room(), life);
     }
 }

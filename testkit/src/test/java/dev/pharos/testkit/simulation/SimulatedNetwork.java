@@ -8,12 +8,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +34,7 @@ public final class SimulatedNetwork {
     private final Map<NodeId, Station> stations = new TreeMap<>();
     private final Map<Way, Line> lines = new HashMap<>();
     private final Map<Way, Cut> cuts = new HashMap<>();
+    private final Set<NodeId> silenced = new HashSet<>();
     private final List<Request> requestsInTransit = new ArrayList<>();
 
     /**
@@ -134,6 +138,17 @@ public final class SimulatedNetwork {
                             }
                         });
             }
+        }
+    }
+
+    /**
+     * Lets the peers of a node notice that it neither answers nor refuses, or that this has ended.
+     */
+    public void setSilent(NodeId node, boolean isSilent) {
+        if (isSilent) {
+            silenced.add(node);
+        } else {
+            silenced.remove(node);
         }
     }
 
@@ -247,8 +262,16 @@ public final class SimulatedNetwork {
         @Override
         public int silentPeers() {
             return (int)
-                    stations.keySet().stream()
-                            .filter(peer -> !reaches(peer) && !isOpenable(new Way(self, peer)))
+                    Stream.concat(
+                                    silenced.stream(),
+                                    stations.keySet().stream()
+                                            .filter(
+                                                    peer ->
+                                                            !reaches(peer)
+                                                                    && !isOpenable(
+                                                                            new Way(self, peer))))
+                            .filter(peer -> !peer.equals(self))
+                            .distinct()
                             .count();
         }
 

@@ -57,8 +57,12 @@ public record FeatureLevel(int number, Phrase features) {
     public static final FeatureLevel CIPHER_ASSETS =
             new FeatureLevel(6, new Phrase("skills and prompts named cipher-*"));
 
+    /** Nodes ask each other which providers are in contact. */
+    public static final FeatureLevel ROLL_CALLS =
+            new FeatureLevel(7, new Phrase("roll calls of providers"));
+
     /** The level of this release. */
-    public static final FeatureLevel CURRENT = SHORT_LIVED_OVERRIDES;
+    public static final FeatureLevel CURRENT = ROLL_CALLS;
 
     /** Returns {@link #CODED_TEXTS} if the text is a code, and otherwise this level. */
     public FeatureLevel storing(String text) {

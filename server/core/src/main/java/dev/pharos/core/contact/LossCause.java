@@ -11,14 +11,11 @@ public enum LossCause {
     /** The node has closed a connection, because the client did not respond. */
     CONNECTION_TIMED_OUT,
 
-    /** A connection has ended without an orderly close. */
+    /** A connection has ended without a goodbye. */
     CONNECTION_BROKE,
 
     /** A connection has ended, and the client is probably opening a new connection. */
     RECONNECTING,
-
-    /** A connection has ended after the node asked the client to move to another node. */
-    MOVING,
 
     /** The client's node has restarted. */
     NODE_RESTARTED,
@@ -31,11 +28,6 @@ public enum LossCause {
 
     /** Returns whether a connection has ended at a moment that the node could observe. */
     public boolean isClose() {
-        return this == CONNECTION_BROKE || this == RECONNECTING || this == MOVING;
-    }
-
-    /** Returns whether the client's node has failed or restarted. */
-    public boolean isNodeFailure() {
-        return this == NODE_RESTARTED || this == NODE_AWAY || this == NODE_UNREACHABLE;
+        return this == CONNECTION_BROKE || this == RECONNECTING;
     }
 }

@@ -5,27 +5,24 @@ public enum Verdict {
     /** The instance stays, because its usual timeout or grace period is still running. */
     NOT_DUE,
 
-    /** The instance stays for a moment, because more evidence is about to arrive. */
+    /** The instance stays for a moment, because the answers to a roll call are about to arrive. */
     UNDECIDED,
 
     /** The instance stays beyond its usual timeout, and is shown as unconfirmed. */
     KEEP,
 
-    /** The instance leaves at its usual time, because nothing points to a shared fault. */
-    LOST_ALONE,
+    /** The instance leaves, because no fault explains the loss of its client. */
+    DEAD,
 
-    /** The instance leaves, because its port refuses connections. */
-    PORT_REFUSES,
-
-    /** The instance leaves, because its service has enough confirmed instances. */
+    /** The instance leaves, because enough instances of its service are in contact. */
     ENOUGH_CONFIRMED,
 
     /** The instance leaves, because it has been unconfirmed for the longest allowed time. */
     TIME_OVER,
 
     /**
-     * A new connection has replaced the registration, or the instance has been unhealthy for long
-     * enough.
+     * A new connection has replaced the registration, or the instance has been out of service for
+     * long enough.
      */
     OBSOLETE,
 

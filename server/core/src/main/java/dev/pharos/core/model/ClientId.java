@@ -16,6 +16,22 @@ public record ClientId(String value) implements Comparable<ClientId> {
         return new ClientId(connectionId);
     }
 
+    /** Returns the id of a gRPC connection, in the format of Nacos. */
+    public static String connectionId(long openedMillis, String remoteIp, int remotePort) {
+        return openedMillis + "_" + remoteIp + "_" + remotePort;
+    }
+
+    /**
+     * Returns the address that a gRPC connection comes from, or an empty text for any other client.
+     */
+    public String remoteIp() {
+        int first = value.indexOf('_');
+        int last = value.lastIndexOf('_');
+        return first < last && Character.isDigit(value.charAt(0)) && !isEphemeralAddress()
+                ? value.substring(first + 1, last)
+                : "";
+    }
+
     /**
      * Returns the client id of an address that was registered over HTTP, or of a persistent
      * instance.

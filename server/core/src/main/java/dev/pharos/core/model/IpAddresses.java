@@ -27,6 +27,11 @@ public final class IpAddresses {
         return one.equals(other) || canonical(one).equals(canonical(other));
     }
 
+    /** Returns whether an address, as Java prints it, is the address of {@code localhost}. */
+    public static boolean isLocalhost(String address) {
+        return address.equals("127.0.0.1") || address.equals("0:0:0:0:0:0:0:1");
+    }
+
     /** Returns whether a search text is a part of an address, or is the same address. */
     public static boolean matchesSearch(String address, String search) {
         return address.contains(search) || same(address, search);

@@ -1,9 +1,11 @@
 package dev.pharos.core.naming;
 
-import static dev.pharos.core.naming.GracePeriod.NEVER;
+import static dev.pharos.core.contact.Loss.NEVER;
 
 import dev.pharos.core.contact.Loss;
 import dev.pharos.core.contact.LossCause;
+import dev.pharos.core.memory.SharedTexts;
+import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +35,22 @@ final class ClientContact {
     /** The time when the client reconnected and registered these instances again. */
     long reconnectedMillis = NEVER;
 
-    /** See {@link EphemeralCommand.Disconnect#redoDelayMillis}. */
-    long redoDelayMillis;
+    /** The address that the client connects from, or an empty text if it is unknown. */
+    String path;
+
+    /** Whether providers of other hosts have used the same path during the client's absence. */
+    boolean hasProxy;
+
+    /** Whether other connections on the same path have broken at this node during the absence. */
+    boolean hasBrokenWithOthers;
+
+    /** The start of the current contact, which has not been interrupted since then. */
+    long sinceMillis;
+
+    /** Whether the current contact began with a return after a loss. */
+    boolean hasReturned;
+
+    CloseDetails close = CloseDetails.UNKNOWN;
 
     /** How the client has lost its connection or its node, or null if it has lost neither. */
     @Nullable Loss loss;
@@ -65,12 +81,25 @@ final class ClientContact {
     /** The time between the last two heartbeats, or 0 if this node may have missed a heartbeat. */
     private long lastGapMillis;
 
-    ClientContact(long nowMillis) {
+    ClientContact(ClientId client, long nowMillis) {
+        this.path = SharedTexts.share(client.remoteIp());
         this.lastHeardMillis = nowMillis;
+        this.sinceMillis = nowMillis;
     }
 
-    /** Records a heartbeat or a registration. */
-    void confirm(long atMillis) {
+    /** Records that the client is back after an interruption. */
+    void resume(long atMillis) {
+        sinceMillis = atMillis;
+        hasReturned = true;
+        hasProxy = false;
+        hasBrokenWithOthers = false;
+    }
+
+    /** Records a heartbeat or a registration. An empty path keeps the known path. */
+    void confirm(String from, long atMillis) {
+        if (!from.isEmpty() && !from.equals(path)) {
+            path = SharedTexts.share(from);
+        }
         lastGapMillis = lastContactMillis > listeningSinceMillis ? atMillis - lastContactMillis : 0;
         restartTimeout(atMillis);
         lastContactMillis = lastHeardMillis;
@@ -140,19 +169,22 @@ final class ClientContact {
         return loss != null && loss.cause() == cause;
     }
 
-    /**
-     * Returns whether a heartbeat is missing. Uses the client's real interval if that is longer
-     * than the announced interval, as it is for many scripts.
-     */
     boolean isOverdue(HeartbeatPolicy policy, long nowMillis) {
+        return nowMillis > overdueMillis(policy);
+    }
+
+    /**
+     * Returns the time after which a heartbeat is missing. Uses the client's real interval if that
+     * is longer than the announced interval, as it is for many scripts.
+     */
+    long overdueMillis(HeartbeatPolicy policy) {
         long gapMillis = lastGapMillis < policy.timeoutMillis() ? lastGapMillis : 0;
         // A client with a long timeout may be silent on purpose, until that timeout is near.
         long nearTimeoutMillis =
                 policy.healthyMillis()
                         - policy.intervalMillis()
                         - HeartbeatPolicy.DEFAULT.timeoutMillis();
-        return nowMillis - lastHeardMillis
-                > Math.max(nearTimeoutMillis, patienceMillis(policy, gapMillis));
+        return lastHeardMillis + Math.max(nearTimeoutMillis, patienceMillis(policy, gapMillis));
     }
 
     /**

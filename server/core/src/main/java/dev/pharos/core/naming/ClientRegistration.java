@@ -1,10 +1,14 @@
 package dev.pharos.core.naming;
 
 import dev.pharos.core.contact.Endpoint;
+import dev.pharos.core.contact.Loss;
+import dev.pharos.core.contact.LossCause;
+import dev.pharos.core.contact.Witness;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.naming.NamingState.Registrations.Registration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The instances that one client has registered for one service. This class is mutable, and is used
@@ -75,6 +79,40 @@ final class ClientRegistration {
     /** Returns the endpoint of the first instance, which identifies the provider. */
     Endpoint endpoint() {
         return instances.getFirst().endpoint();
+    }
+
+    /** Returns how the contact with the client was lost, or null if the client is in contact. */
+    @Nullable Loss findLoss(ServiceState service, long nowMillis) {
+        if (!sendsHeartbeats) {
+            return contact.loss;
+        }
+        boolean isSilent =
+                owned
+                        ? contact.isOverdue(policy(service), nowMillis)
+                        : contact.report(nowMillis) != null || contact.isHandingOver(nowMillis);
+        return isSilent ? new Loss(LossCause.NO_HEARTBEAT, contact.lastHeardMillis) : null;
+    }
+
+    boolean isInContact(ServiceState service, long nowMillis) {
+        return isInService() && !contact.isOneOff && findLoss(service, nowMillis) == null;
+    }
+
+    Witness toWitness(ClientId client) {
+        long heardMillis = sendsHeartbeats ? contact.lastContactMillis : Loss.NEVER;
+        return new Witness(
+                client, contact.path, contact.sinceMillis, heardMillis, contact.hasReturned);
+    }
+
+    /** Records a heartbeat, or a repeated registration. */
+    void confirm(ServiceState service, String path, long atMillis) {
+        boolean wasInterrupted =
+                sendsHeartbeats
+                        ? owned && contact.isOverdue(policy(service), atMillis)
+                        : contact.loss != null;
+        if (wasInterrupted) {
+            contact.resume(atMillis);
+        }
+        contact.confirm(path, atMillis);
     }
 
     List<Instance.Address> addresses() {

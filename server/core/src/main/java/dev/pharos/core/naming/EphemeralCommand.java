@@ -23,7 +23,7 @@ public sealed interface EphemeralCommand {
     /** Returns a description of the change for the log file. */
     default String line() {
         return switch (this) {
-            case Register(var service, var client, var instances, _, _) ->
+            case Register(var service, var client, var instances, _, _, _) ->
                     (instances.isEmpty() ? "deregister" : "register")
                             + " service="
                             + service
@@ -33,7 +33,7 @@ public sealed interface EphemeralCommand {
                             + client;
             case Deregister(var service, var client, _, _) ->
                     "deregister service=" + service + " ephemeral=true client=" + client;
-            case Renew(var service, var client, _) ->
+            case Renew(var service, var client, _, _) ->
                     "renew service=" + service + " client=" + client;
             case Disconnect disconnect -> "disconnect client=" + disconnect.client();
             case Sweep _ -> "sweep";
@@ -46,16 +46,28 @@ public sealed interface EphemeralCommand {
      *
      * @param sendsHeartbeats true if the registration expires when heartbeats stop (HTTP), false if
      *     it lasts as long as the connection (gRPC)
+     * @param path the address that an HTTP request came from, or an empty text
      */
     record Register(
             ServiceName service,
             ClientId client,
             List<Instance> instances,
             boolean sendsHeartbeats,
+            String path,
             long atMillis)
             implements EphemeralCommand {
         public Register {
             instances = List.copyOf(instances);
+        }
+
+        /** Creates a command without a path. */
+        public Register(
+                ServiceName service,
+                ClientId client,
+                List<Instance> instances,
+                boolean sendsHeartbeats,
+                long atMillis) {
+            this(service, client, instances, sendsHeartbeats, "", atMillis);
         }
 
         @Override
@@ -86,8 +98,17 @@ public sealed interface EphemeralCommand {
         }
     }
 
-    /** Records a client's heartbeat for its instances of a service. */
-    record Renew(ServiceName service, ClientId client, long atMillis) implements EphemeralCommand {}
+    /**
+     * Records a client's heartbeat for its instances of a service.
+     *
+     * @param path the address that the heartbeat came from, or an empty text if it is unknown
+     */
+    record Renew(ServiceName service, ClientId client, String path, long atMillis)
+            implements EphemeralCommand {
+        public Renew(ServiceName service, ClientId client, long atMillis) {
+            this(service, client, "", atMillis);
+        }
+    }
 
     /**
      * Reports that the connection of a client has ended. The work can be split into steps that each
@@ -95,15 +116,13 @@ public sealed interface EphemeralCommand {
      *
      * @param after the last service that the previous step handled, or empty for the first step
      * @param max the maximum number of services in this step
-     * @param redoDelayMillis how much later than other clients this client may register again after
-     *     it has reconnected
      */
     record Disconnect(
             ClientId client,
             Optional<ServiceName> after,
             int max,
             ConnectionEnd end,
-            long redoDelayMillis,
+            CloseDetails details,
             long atMillis)
             implements EphemeralCommand {
         /** Creates a command for an orderly close, which handles all services in one step. */
@@ -111,17 +130,19 @@ public sealed interface EphemeralCommand {
             this(client, ConnectionEnd.ORDERLY, atMillis);
         }
 
-        /**
-         * Creates a command for a client without a redo delay, which handles all services in one
-         * step.
-         */
+        /** Creates a command for a client about which nothing more is known. */
         public Disconnect(ClientId client, ConnectionEnd end, long atMillis) {
-            this(client, end, 0, atMillis);
+            this(client, end, CloseDetails.UNKNOWN, atMillis);
         }
 
         /** Creates a command that handles all services of the client in one step. */
-        public Disconnect(ClientId client, ConnectionEnd end, long redoDelayMillis, long atMillis) {
-            this(client, Optional.empty(), Integer.MAX_VALUE, end, redoDelayMillis, atMillis);
+        public Disconnect(ClientId client, ConnectionEnd end, CloseDetails details, long atMillis) {
+            this(client, Optional.empty(), Integer.MAX_VALUE, end, details, atMillis);
+        }
+
+        /** Returns one step of this command. */
+        public Disconnect step(Optional<ServiceName> previous, int services) {
+            return new Disconnect(client, previous, services, end, details, atMillis);
         }
     }
 

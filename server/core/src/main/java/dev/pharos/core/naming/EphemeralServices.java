@@ -3,8 +3,8 @@ package dev.pharos.core.naming;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.contact.Loss;
 import dev.pharos.core.contact.LossCause;
-import dev.pharos.core.contact.LossCensus;
 import dev.pharos.core.contact.RetentionRule;
+import dev.pharos.core.contact.Returns;
 import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
@@ -42,16 +42,13 @@ public final class EphemeralServices {
     private final Set<ServiceName> changed;
     private final MemoryTotal total;
     private final RetentionRule rule;
-    private final LossCensus census;
+    private final Returns returns = new Returns();
     private final Map<ClientId, TreeSet<ServiceName>> servicesByClient = new LinkedHashMap<>();
     private final OrphanedConnections orphans = new OrphanedConnections();
     private NamingState.RegistrationListener registrationListener = (_, _, _) -> {};
     private Predicate<ClientId> ownedClients = _ -> true;
     private long lastOrder;
     private boolean hasUncheckedLoss;
-    private GracePeriod restartGrace = new GracePeriod(GracePeriod.NEVER, 0);
-    private long restoredUntilMillis = Long.MIN_VALUE;
-    private long lastReturnMillis = GracePeriod.NEVER;
 
     /** The connections of any node that are marked as silent. */
     private final Set<ClientId> silentConnections = new TreeSet<>();
@@ -63,13 +60,11 @@ public final class EphemeralServices {
             SizedMap<ServiceName, ServiceState> services,
             Set<ServiceName> changed,
             MemoryTotal total,
-            RetentionRule rule,
-            LossCensus census) {
+            RetentionRule rule) {
         this.services = services;
         this.changed = changed;
         this.total = total;
         this.rule = rule;
-        this.census = census;
     }
 
     Outcome apply(EphemeralCommand command) {
@@ -132,55 +127,24 @@ public final class EphemeralServices {
         lastOrder = Math.max(lastOrder, order);
     }
 
-    /** Starts the grace period during which registrations from before the restart are kept. */
-    public void keepRestored(GracePeriod grace) {
-        restartGrace = grace;
-        restoredUntilMillis = grace.endMillis(GracePeriod.NEVER);
-    }
-
-    long restartGraceEndMillis() {
-        return restoredUntilMillis;
-    }
-
     /** Returns whether a client was lost since the last expiry check, and needs a quick verdict. */
     boolean hasUncheckedLoss() {
         return hasUncheckedLoss;
     }
 
-    /**
-     * Returns whether the grace period after the restart has been extended because clients are
-     * still reconnecting.
-     */
-    public boolean isRestartGraceProlonged(long nowMillis) {
-        return nowMillis >= restartGrace.endMillis(GracePeriod.NEVER)
-                && nowMillis < restoredUntilMillis
-                && !orphans.isEmpty();
+    Returns returns() {
+        return returns;
     }
 
-    /** Returns when a client last registered again after its node had failed or restarted. */
-    public long lastReturnMillis() {
-        return lastReturnMillis;
-    }
-
-    /**
-     * Extends the grace period if this registration comes from a client whose node has failed or
-     * restarted. During the grace period, the old instances of such clients stay listed. When one
-     * client comes back, more clients are probably about to follow.
-     *
-     * <p>An ordinary reconnect does not extend the period. Otherwise one unstable client could keep
-     * all dead instances listed forever.
-     */
-    private void noteReturn(ServiceState service, List<Instance> instances, long atMillis) {
-        if (orphansAt(service, instances)
-                .noneMatch(
-                        orphan ->
-                                orphan.contact.loss != null
-                                        && orphan.contact.loss.cause().isNodeFailure())) {
+    /** Records a return, if a new connection has registered the address of another connection. */
+    private void noteReturn(ServiceState service, ClientRegistration registration, long atMillis) {
+        if (registration.sendsHeartbeats) {
             return;
         }
-        lastReturnMillis = Math.max(lastReturnMillis, atMillis);
-        if (atMillis < restoredUntilMillis) {
-            restoredUntilMillis = restartGrace.endMillis(lastReturnMillis);
+        List<ClientRegistration> lost = orphansAt(service, registration.instances).toList();
+        lost.forEach(orphan -> returns.record(orphan.contact.firstLossMillis, atMillis));
+        if (!lost.isEmpty() || service.isShared(registration)) {
+            registration.contact.hasReturned = true;
         }
     }
 
@@ -202,7 +166,7 @@ public final class EphemeralServices {
         ClientId client = registration.client();
         raiseOrder(registration.order());
         ClientRegistration known = service.ephemeral.get(client);
-        ClientContact contact = known == null ? new ClientContact(atMillis) : known.contact;
+        ClientContact contact = known == null ? new ClientContact(client, atMillis) : known.contact;
         var adopted =
                 new ClientRegistration(
                         registration.instances(),
@@ -221,7 +185,9 @@ public final class EphemeralServices {
         LossCause cause = status.loss().orElse(null);
         if (cause == null) {
             setLoss(service, client, adopted, null);
-            noteReturn(service, adopted.instances, atMillis);
+            if (known == null) {
+                noteReturn(service, adopted, atMillis);
+            }
         } else if (adopted.owned ? contact.loss == null : !contact.hasLoss(cause)) {
             // A known loss is not replaced, because its time and the owner's cause are more exact.
             setLoss(service, client, adopted, new Loss(cause, atMillis));
@@ -259,10 +225,6 @@ public final class EphemeralServices {
         orphans.add(service.name, client, registration.instances);
         var lost = new LostRegistration(service, client, registration, loss);
         hasUncheckedLoss |= lost.isJudgedHere() && loss.cause() != LossCause.CONNECTION_SILENT;
-        if (loss.cause().isClose() && registration.isInService()) {
-            // Counts the loss now, because the client may be back before the next expiry check.
-            lost.addTo(census, loss.sinceMillis());
-        }
     }
 
     /**
@@ -308,6 +270,9 @@ public final class EphemeralServices {
                                                 Optional.ofNullable(contact.report(nowMillis))
                                                         .map(SilentClient::sinceMillis))
                                 .map(since -> new Loss(LossCause.CONNECTION_SILENT, since));
+                if (loss.isEmpty() && contact.loss != null) {
+                    contact.resume(nowMillis);
+                }
                 setLoss(service(name), client, registration, loss.orElse(null));
                 isSilent |= loss.isPresent();
             }
@@ -386,7 +351,7 @@ public final class EphemeralServices {
      * Restarts all heartbeat timeouts. Call this after a period in which heartbeats could not
      * arrive. The time is on the clock of {@link EphemeralCommand#atMillis}.
      */
-    public void restartTimeouts(long atMillis) {
+    void restartTimeouts(long atMillis) {
         for (ServiceState service : services.values()) {
             for (ClientRegistration registration : service.ephemeral.values()) {
                 registration.contact.startListening(atMillis);
@@ -474,12 +439,18 @@ public final class EphemeralServices {
         register.instances().forEach(one -> service.idleSinceMillis.remove(one.address()));
         ClientRegistration known = service.ephemeral.get(register.client());
         if (known != null && isRepeated(service, known, register)) {
-            known.contact.confirm(register.atMillis());
+            known.confirm(service, register.path(), register.atMillis());
             return;
         }
         ClientContact contact =
-                known == null ? new ClientContact(register.atMillis()) : known.contact;
-        contact.confirm(register.atMillis());
+                known == null
+                        ? new ClientContact(register.client(), register.atMillis())
+                        : known.contact;
+        if (known == null) {
+            contact.confirm(register.path(), register.atMillis());
+        } else {
+            known.confirm(service, register.path(), register.atMillis());
+        }
         contact.isOneOff = known == null && register.sendsHeartbeats();
         ClientRegistration registration =
                 new ClientRegistration(
@@ -487,7 +458,9 @@ public final class EphemeralServices {
         registration.owned = !register.sendsHeartbeats() || ownedClients.test(register.client());
         publish(service, register.client(), registration);
         registrationListener.changed(service.name, register.client(), false);
-        noteReturn(service, register.instances(), register.atMillis());
+        if (known == null) {
+            noteReturn(service, registration, register.atMillis());
+        }
         if (!orphans.isEmpty() && removeOrphans(service.name, addresses(register.instances()))) {
             contact.reconnectedMillis = register.atMillis();
         }
@@ -554,7 +527,7 @@ public final class EphemeralServices {
         if (cause.isEmpty() || registration.sendsHeartbeats) {
             withdraw(client, name, false);
         } else {
-            registration.contact.redoDelayMillis = disconnect.redoDelayMillis();
+            registration.contact.close = disconnect.details();
             setLoss(
                     service(name),
                     client,
@@ -568,13 +541,10 @@ public final class EphemeralServices {
         // After a failure, a Nacos 2.x client may connect twice and close its first connection.
         boolean hasJustReturned =
                 disconnect.atMillis() - contact.reconnectedMillis
-                        < RetentionRule.RECONNECT_MILLIS + disconnect.redoDelayMillis();
-        if (hasJustReturned && disconnect.end() != ConnectionEnd.MOVED) {
-            return Optional.of(LossCause.RECONNECTING);
-        }
+                        < disconnect.details().returnTime().millis();
         return switch (disconnect.end()) {
-            case ORDERLY -> Optional.empty();
-            case MOVED -> Optional.of(LossCause.MOVING);
+            case ORDERLY -> Optional.of(LossCause.RECONNECTING).filter(_ -> hasJustReturned);
+            case MOVED -> Optional.of(LossCause.RECONNECTING);
             case BROKEN -> ifProtecting(LossCause.CONNECTION_BROKE);
             case TIMED_OUT -> ifProtecting(LossCause.CONNECTION_TIMED_OUT);
             case REPLACED -> ifProtecting(LossCause.RECONNECTING);
@@ -655,7 +625,7 @@ public final class EphemeralServices {
             return new Outcome.Refused(
                     new Fault.NotFound(new Phrase("instance of"), renew.client().value()));
         }
-        registration.contact.confirm(renew.atMillis());
+        registration.confirm(service, renew.path(), renew.atMillis());
         setHealthy(service, renew.client(), registration, true);
         return Outcome.DONE;
     }

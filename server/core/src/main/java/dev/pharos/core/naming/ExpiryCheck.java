@@ -1,34 +1,24 @@
 package dev.pharos.core.naming;
 
-import dev.pharos.core.contact.Endpoint;
-import dev.pharos.core.contact.Evidence;
 import dev.pharos.core.contact.Loss;
 import dev.pharos.core.contact.LossCause;
-import dev.pharos.core.contact.LossCensus;
-import dev.pharos.core.contact.Partition;
-import dev.pharos.core.contact.PartitionHistory;
-import dev.pharos.core.contact.PortProbes;
-import dev.pharos.core.contact.PortState;
 import dev.pharos.core.contact.RetentionRule;
+import dev.pharos.core.contact.RollCall;
 import dev.pharos.core.contact.Verdict;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.UnconfirmedInstance.Reason;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the registrations whose clients are lost, collects the evidence about them, and carries out
- * the verdicts of {@link RetentionRule}. Times are on the clock of {@link
- * EphemeralCommand#atMillis}.
+ * Finds the registrations whose clients are lost, and carries out the verdicts of {@link
+ * RetentionRule}. Times are on the clock of {@link EphemeralCommand#atMillis}.
  */
 public final class ExpiryCheck {
     /**
@@ -41,9 +31,8 @@ public final class ExpiryCheck {
     private final EphemeralServices ephemeral;
     private final RetentionRule rule;
     private final boolean removesExpired;
-    private final LossCensus census;
-    private final PartitionHistory partitions;
-    private final PortProbes probes = new PortProbes();
+    private final Deadlines deadlines;
+    private final Witnesses witnesses;
     private Map<Place, Release> releases = new LinkedHashMap<>();
 
     /** The lost registrations that the last check has found. */
@@ -52,11 +41,9 @@ public final class ExpiryCheck {
     /** The changes that the last check has decided, but has not made yet. */
     private final Deque<Change> pending = new ArrayDeque<>();
 
+    private RollCall rollCall = RollCall.NONE;
     private boolean isUndecided;
     private long noRemovalUntilMillis = Long.MIN_VALUE;
-
-    /** See {@link #recordPeerWrites}. A standalone node never waits for peers. */
-    private long peerWritesUntilMillis = Long.MAX_VALUE;
 
     private record Place(ServiceName service, Instance.Address address) {}
 
@@ -65,49 +52,51 @@ public final class ExpiryCheck {
     ExpiryCheck(
             SizedMap<ServiceName, ServiceState> services,
             EphemeralServices ephemeral,
-            LossCensus census,
             RetentionRule rule,
             boolean removesExpired) {
         this.services = services;
         this.ephemeral = ephemeral;
-        this.census = census;
         this.rule = rule;
         this.removesExpired = removesExpired;
-        this.partitions = new PartitionHistory(rule.maxMillis());
+        this.deadlines = new Deadlines(rule, ephemeral.returns());
+        this.witnesses = new Witnesses(services);
     }
 
-    public PartitionHistory partitions() {
-        return partitions;
+    public Witnesses witnesses() {
+        return witnesses;
     }
 
-    /** See {@link LossCensus#recordNodeStop}. */
-    public void recordNodeStop(long nowMillis) {
-        census.recordNodeStop(nowMillis);
-    }
-
-    /**
-     * Records that this node no longer waits for the writes that its peers made before {@code
-     * untilMillis}.
-     */
-    public void recordPeerWrites(long untilMillis) {
-        peerWritesUntilMillis = untilMillis;
+    /** Returns the question whose answers the next check needs. */
+    public RollCall rollCall() {
+        return rollCall;
     }
 
     /**
-     * Returns whether this node must judge a connection that broke after the start of the last
-     * completed wait for the peers' writes.
+     * Starts all timeouts again. Call this after a start or a pause of this node, because its
+     * clients could not reach it.
      */
-    public boolean needsPeerWrites() {
-        return lost.stream().anyMatch(one -> one.isJudgedHere() && lacksPeerWrites(one.loss()));
+    public void startListening(long nowMillis) {
+        ephemeral.restartTimeouts(nowMillis);
+        deadlines.startListening(nowMillis);
     }
 
-    private boolean lacksPeerWrites(Loss loss) {
-        return loss.cause() == LossCause.CONNECTION_BROKE
-                && loss.sinceMillis() > peerWritesUntilMillis;
+    /** Records whether a node does not answer, although it may still be serving clients. */
+    public void recordSilentNode(boolean isSilent, long nowMillis) {
+        deadlines.recordSilentNode(isSilent, nowMillis);
     }
 
-    public PortProbes probes() {
-        return probes;
+    /**
+     * Returns whether an HTTP client is in contact on this side of a current or recent partition.
+     * The other side has missed its heartbeats, and may have given it up.
+     */
+    public boolean isAliveOnThisSide(ServiceName name, ClientId client, long nowMillis) {
+        ServiceState service = services.get(name);
+        ClientRegistration known = service == null ? null : service.ephemeral.get(client);
+        return service != null
+                && known != null
+                && deadlines.isPartitioned(nowMillis)
+                && !known.contact.isRestored()
+                && known.isInContact(service, nowMillis);
     }
 
     /**
@@ -198,35 +187,50 @@ public final class ExpiryCheck {
 
     private void judgeAll(long nowMillis) {
         isUndecided = false;
-        lost = findLost(nowMillis);
+        lost = new ArrayList<>();
         List<LostRegistration> inService = new ArrayList<>();
-        for (LostRegistration one : lost) {
+        for (LostRegistration one : findLost(nowMillis)) {
             if (one.isJudgedHere() && isObsolete(one, nowMillis)) {
                 pending.add(new Change(one, Verdict.OBSOLETE));
             } else if (one.registration().isInService()) {
                 inService.add(one);
             }
+            if (!one.registration().hidden) {
+                lost.add(one);
+            }
         }
-        census.startRound();
-        inService.forEach(one -> one.addTo(census, nowMillis));
-        census.count(this::isListed, nowMillis);
-        var counts = new ProviderCounts(services.values(), census, inService);
+        rollCall = inService.isEmpty() ? RollCall.NONE : judge(inService, nowMillis);
+        if (rollCall.isEmpty()) {
+            witnesses.clear();
+        }
+        ephemeral.returns().forgetOld(nowMillis);
+    }
+
+    private RollCall judge(List<LostRegistration> inService, long nowMillis) {
+        witnesses.index(nowMillis);
+        var surroundings = new Surroundings(services.values(), inService, nowMillis);
+        var inquiry = new Inquiry(rule, deadlines, witnesses, surroundings, nowMillis);
         for (LostRegistration one : inService) {
-            Verdict verdict = one.isJudgedHere() ? judge(one, counts, nowMillis) : Verdict.NOT_DUE;
+            Verdict verdict = inquiry.judge(one);
             isUndecided |= verdict == Verdict.UNDECIDED;
             if (!verdict.keepsListed()) {
                 pending.add(new Change(one, verdict));
             }
         }
+        return inquiry.rollCall();
     }
 
     private static boolean isStillLost(LostRegistration one, long nowMillis) {
         return one.isJudgedHere()
                 && one.registration().equals(one.service().ephemeral.get(one.client()))
-                && one.loss().equals(lossOf(one.service(), one.registration(), nowMillis));
+                && one.loss().equals(one.registration().findLoss(one.service(), nowMillis));
     }
 
     private boolean isObsolete(LostRegistration one, long nowMillis) {
+        if (one.registration().hidden) {
+            // The client's node was unreachable, and has now restarted without the connection.
+            return one.loss().cause() == LossCause.NODE_RESTARTED;
+        }
         return one.registration().isInService() ? one.isTakenOver() : mayRemove(one, nowMillis);
     }
 
@@ -235,87 +239,13 @@ public final class ExpiryCheck {
         for (ServiceState service : services.values()) {
             service.ephemeral.forEach(
                     (client, registration) -> {
-                        Loss loss = lossOf(service, registration, nowMillis);
-                        if (loss != null && !registration.hidden) {
+                        Loss loss = registration.findLoss(service, nowMillis);
+                        if (loss != null) {
                             found.add(new LostRegistration(service, client, registration, loss));
                         }
                     });
         }
         return found;
-    }
-
-    private static @Nullable Loss lossOf(
-            ServiceState service, ClientRegistration registration, long nowMillis) {
-        ClientContact contact = registration.contact;
-        if (!registration.sendsHeartbeats) {
-            return contact.loss;
-        }
-        boolean isSilent =
-                registration.owned
-                        ? contact.isOverdue(registration.policy(service), nowMillis)
-                        : contact.report(nowMillis) != null || contact.isHandingOver(nowMillis);
-        return isSilent ? new Loss(LossCause.NO_HEARTBEAT, contact.lastHeardMillis) : null;
-    }
-
-    private boolean isListed(ServiceName name, Endpoint at) {
-        ServiceState service = services.get(name);
-        return service != null
-                && service.view()
-                        .instances()
-                        .findEphemeral(at.ip(), at.port())
-                        .filter(Instance::healthy)
-                        .isPresent();
-    }
-
-    private Verdict judge(LostRegistration one, ProviderCounts counts, long nowMillis) {
-        ClientContact contact = one.contact();
-
-        ProviderCounts.OfService service = counts.ofService(one);
-        int affected = service.callable() - service.confirmed();
-        Evidence evidence =
-                new Evidence(
-                        one.loss().cause(),
-                        rule.dueMillis(
-                                one.loss(), deadlineMillis(one), ephemeral.restartGraceEndMillis()),
-                        contact.redoDelayMillis,
-                        partitions.explaining(one.loss(), nowMillis),
-                        census.extent(one.client(), affected, counts::fleet, nowMillis),
-                        lacksPeerWrites(one.loss()),
-                        service.confirmed(),
-                        service.callable());
-        boolean isProbed = !contact.isOneOff && rule.needsProbe(evidence, nowMillis);
-        Verdict verdict =
-                rule.judge(evidence, isProbed ? probe(one) : PortState.UNKNOWN, nowMillis);
-        if (verdict == Verdict.KEEP) {
-            contact.kept =
-                    new SilentClient.Kept(
-                            reason(evidence), evidence.dueMillis() + rule.maxMillis());
-        }
-        return verdict;
-    }
-
-    private static long deadlineMillis(LostRegistration one) {
-        return one.contact().deadlineMillis(one.registration().policy(one.service()));
-    }
-
-    /** Returns the best state among the ports of a registration, which may be a batch. */
-    private PortState probe(LostRegistration one) {
-        return one.registration().instances.stream()
-                .map(instance -> probes.request(instance.endpoint()))
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
-    }
-
-    private static Reason reason(Evidence evidence) {
-        if (evidence.partition() != Partition.NONE) {
-            return Reason.NODE_UNREACHABLE;
-        }
-        return switch (evidence.cause()) {
-            case NO_HEARTBEAT, CONNECTION_SILENT, CONNECTION_TIMED_OUT -> Reason.CLIENTS_SILENT;
-            case CONNECTION_BROKE, RECONNECTING, MOVING -> Reason.CONNECTIONS_BROKE;
-            case NODE_RESTARTED -> Reason.NODE_RESTARTED;
-            case NODE_AWAY, NODE_UNREACHABLE -> Reason.NODE_UNREACHABLE;
-        };
     }
 
     /** Takes the instances out of service, and remembers why. */
@@ -332,7 +262,7 @@ public final class ExpiryCheck {
                 .forEach(at -> releases.put(new Place(one.service().name, at), release));
         contact.kept = null;
 
-        if (!registration.owned) {
+        if (one.loss().cause() == LossCause.NODE_UNREACHABLE) {
             ephemeral.hide(one.service(), client, registration);
         } else if (!registration.sendsHeartbeats) {
             ephemeral.removeOrphan(one.service().name, client, registration);
@@ -347,12 +277,12 @@ public final class ExpiryCheck {
         return removesExpired
                 && isExpired(one, nowMillis)
                 && nowMillis >= noRemovalUntilMillis
-                && (!one.contact().isRestored() || nowMillis >= ephemeral.restartGraceEndMillis());
+                && (!one.contact().isRestored() || nowMillis >= deadlines.restartGraceEndMillis());
     }
 
     private static boolean isExpired(LostRegistration one, long nowMillis) {
-        HeartbeatPolicy policy = one.registration().policy(one.service());
-        return nowMillis >= deadlineMillis(one)
+        HeartbeatPolicy policy = one.policy();
+        return nowMillis >= one.contact().deadlineMillis(policy)
                 && policy.status(one.contact().lastHeardMillis, nowMillis)
                         == HeartbeatPolicy.Status.EXPIRED;
     }

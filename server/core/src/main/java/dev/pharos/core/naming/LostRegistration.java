@@ -2,7 +2,6 @@ package dev.pharos.core.naming;
 
 import dev.pharos.core.contact.Loss;
 import dev.pharos.core.contact.LossCause;
-import dev.pharos.core.contact.LossCensus;
 import dev.pharos.core.model.ClientId;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,12 +14,23 @@ record LostRegistration(
         return registration.contact;
     }
 
+    /** Returns the start of the loss. Its cause may have changed since then. */
+    long sinceMillis() {
+        return registration.sendsHeartbeats ? loss.sinceMillis() : contact().firstLossMillis;
+    }
+
+    HeartbeatPolicy policy() {
+        return registration.policy(service);
+    }
+
     /**
      * Returns whether this node decides when the instances leave. Each node decides for itself
-     * about the clients of an unreachable node.
+     * about the clients of a node that is unreachable or has restarted.
      */
     boolean isJudgedHere() {
-        return registration.owned || loss.cause() == LossCause.NODE_UNREACHABLE;
+        return registration.owned
+                || loss.cause() == LossCause.NODE_UNREACHABLE
+                || loss.cause() == LossCause.NODE_RESTARTED;
     }
 
     /** Returns why this node or the client's owner keeps the instances as unconfirmed. */
@@ -40,8 +50,9 @@ record LostRegistration(
                 service.name,
                 instance.address(),
                 kept.reason(),
-                registration.sendsHeartbeats ? loss.sinceMillis() : contact().firstLossMillis,
-                kept.untilMillis());
+                sinceMillis(),
+                kept.untilMillis(),
+                Optional.of(contact().path).filter(path -> contact().hasProxy && !path.isEmpty()));
     }
 
     SilentClient toReport() {
@@ -51,17 +62,6 @@ record LostRegistration(
                 loss.sinceMillis(),
                 contact().isOneOff,
                 Optional.ofNullable(contact().kept));
-    }
-
-    void addTo(LossCensus census, long nowMillis) {
-        var member =
-                new LossCensus.Client(
-                        client,
-                        service.name,
-                        registration.endpoint(),
-                        registration.owned,
-                        !contact().isOneOff);
-        census.add(member, loss, nowMillis);
     }
 
     /**

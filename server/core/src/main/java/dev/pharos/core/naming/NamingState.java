@@ -2,7 +2,6 @@ package dev.pharos.core.naming;
 
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.contact.LossCause;
-import dev.pharos.core.contact.LossCensus;
 import dev.pharos.core.contact.RetentionRule;
 import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
@@ -159,14 +158,17 @@ public final class NamingState {
      */
     public NamingState(long emptyServiceMillis, boolean removesExpired, RetentionRule rule) {
         this.emptyServiceMillis = emptyServiceMillis;
-        LossCensus census = new LossCensus();
-        this.ephemeralServices = new EphemeralServices(services, changed, total, rule, census);
-        this.expiry = new ExpiryCheck(services, ephemeralServices, census, rule, removesExpired);
+
+        this.ephemeralServices = new EphemeralServices(services, changed, total, rule);
+        this.expiry = new ExpiryCheck(services, ephemeralServices, rule, removesExpired);
     }
 
-    /** Creates an empty state that keeps no instance beyond its usual timeout. */
+    /** Creates an empty state that keeps no instance beyond its usual timeout of 30 s or less. */
     public NamingState(long emptyServiceMillis, boolean removesExpired) {
-        this(emptyServiceMillis, removesExpired, new RetentionRule(0));
+        this(
+                emptyServiceMillis,
+                removesExpired,
+                new RetentionRule(0, HeartbeatPolicy.DEFAULT.removalMillis()));
     }
 
     public Outcome apply(EphemeralCommand command) {

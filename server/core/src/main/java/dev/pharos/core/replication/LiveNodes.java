@@ -1,6 +1,5 @@
 package dev.pharos.core.replication;
 
-import dev.pharos.core.contact.Partition;
 import dev.pharos.core.model.NodeId;
 import java.util.Collections;
 import java.util.List;
@@ -14,12 +13,13 @@ import java.util.TreeMap;
  * @param living the nodes that share the work of checking heartbeats. This node is normally
  *     included. It is left out if it can reach other nodes, but none of them can reach it.
  * @param complete whether this node and every other node can reach each other
+ * @param hasSilentNode whether a node does not answer, although it may still be serving clients
  */
 public record LiveNodes(
         NavigableMap<NodeId, Peer> peers,
         List<NodeId> living,
         boolean complete,
-        Partition partition) {
+        boolean hasSilentNode) {
     /**
      * Whether a node is reachable. This decides whether the instances of its connected clients are
      * shown, hidden or removed.
@@ -62,7 +62,7 @@ public record LiveNodes(
 
     /** Returns the liveness as seen by a node that knows no other nodes. */
     public static LiveNodes alone(NodeId self) {
-        return new LiveNodes(new TreeMap<>(), List.of(self), true, Partition.NONE);
+        return new LiveNodes(new TreeMap<>(), List.of(self), true, false);
     }
 
     /**
@@ -77,8 +77,14 @@ public record LiveNodes(
     }
 
     /** Returns whether this incarnation differs from the node's latest known incarnation. */
-    boolean hasEnded(NodeIncarnation incarnation) {
+    private boolean hasEnded(NodeIncarnation incarnation) {
         Peer peer = peers.get(incarnation.node());
         return peer != null && peer.boot() != incarnation.boot();
+    }
+
+    /** Returns whether the node is known to have started again after this incarnation. */
+    boolean hasRestarted(NodeIncarnation incarnation) {
+        Peer peer = peers.get(incarnation.node());
+        return peer != null && peer.boot() > incarnation.boot();
     }
 }

@@ -2,12 +2,10 @@ package dev.pharos.core.replication;
 
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.contact.LossCause;
-import dev.pharos.core.contact.Partition;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
-import dev.pharos.core.naming.GracePeriod;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.NamingState.Registrations.Registration;
@@ -95,7 +93,7 @@ public final class ReplicatedNamingState {
     private final LinkedHashSet<RegistrationKey> outdated = new LinkedHashSet<>();
 
     private @Nullable NodeIncarnation incarnation;
-    private LiveNodes liveNodes = new LiveNodes(new TreeMap<>(), List.of(), true, Partition.NONE);
+    private LiveNodes liveNodes = new LiveNodes(new TreeMap<>(), List.of(), true, false);
     private RendezvousHash owners = new RendezvousHash(List.of());
     private long addressesKnownMillis;
 
@@ -131,10 +129,10 @@ public final class ReplicatedNamingState {
      * @param incarnation this node and the number of its current start. The number is raised later
      *     if another node knows a higher number for this node.
      */
-    public void joinCluster(NodeIncarnation incarnation, long atMillis, long graceMillis) {
+    public void joinCluster(NodeIncarnation incarnation, long atMillis) {
         begin(incarnation, 0);
         naming.ephemeral().skipOrders(COUNT_LEAP);
-        naming.ephemeral().keepRestored(new GracePeriod(atMillis, graceMillis));
+        naming.expiry().startListening(atMillis);
         updateLiveNodes(LiveNodes.alone(incarnation.node()), atMillis);
     }
 
@@ -263,8 +261,8 @@ public final class ReplicatedNamingState {
      *
      * <p>Call this after the durable state is restored, and before any client command is applied.
      */
-    public void restore(EphemeralSnapshot ephemeralSnapshot, long atMillis, long graceMillis) {
-        naming.ephemeral().keepRestored(new GracePeriod(atMillis, graceMillis));
+    public void restore(EphemeralSnapshot ephemeralSnapshot, long atMillis) {
+        naming.expiry().startListening(atMillis);
         if (incarnation != null) {
             map.restore(ephemeralSnapshot.state());
             long newest = map.versions().newestBoot(incarnation.node());
@@ -343,7 +341,7 @@ public final class ReplicatedNamingState {
     private void receive(Delta write, long atMillis) {
         Optional<ObservedRemoveMap.Change> change = map.receive(write);
         naming.ephemeral().raiseOrder(map.order());
-        change.ifPresent(one -> resolve(one, atMillis));
+        change.ifPresent(one -> resolve(one, false, atMillis));
     }
 
     /**
@@ -359,7 +357,7 @@ public final class ReplicatedNamingState {
         renumberIfOutdated(merge.remote().versions());
         List<ObservedRemoveMap.Change> changes = map.merge(merge, max);
         naming.ephemeral().raiseOrder(map.order());
-        changes.forEach(change -> resolve(change, atMillis));
+        changes.forEach(change -> resolve(change, true, atMillis));
         return merge.isDone();
     }
 
@@ -405,11 +403,10 @@ public final class ReplicatedNamingState {
         boolean isLinked =
                 now.peers().values().stream().noneMatch(one -> one.presence() == Presence.HIDDEN);
         linkedMillis = isLinked ? Math.min(linkedMillis, atMillis) : Long.MAX_VALUE;
-        if (now.partition() == Partition.NONE && !now.living().containsAll(liveNodes.living())) {
-            naming.expiry().recordNodeStop(atMillis);
-        }
+
+        LiveNodes earlier = liveNodes;
         liveNodes = now;
-        naming.expiry().partitions().record(now.partition(), atMillis);
+        naming.expiry().recordSilentNode(now.hasSilentNode(), atMillis);
         RendezvousHash nodes = new RendezvousHash(now.living());
         if (!nodes.equals(owners)) {
             owners = nodes;
@@ -424,7 +421,9 @@ public final class ReplicatedNamingState {
             }
             Presence was = before.getOrDefault(home, Presence.AWAY);
             Presence is = presences.computeIfAbsent(home, this::presence);
-            if (is == Presence.LOST || is != was) {
+            if (is == Presence.LOST
+                    || is != was
+                    || now.hasRestarted(home) != earlier.hasRestarted(home)) {
                 outdated.add(entry.key());
             }
         }
@@ -518,7 +517,7 @@ public final class ReplicatedNamingState {
      * example, the change removes an instance whose client is still connected to this node. This
      * node then undoes the change with a new write.
      */
-    private void resolve(ObservedRemoveMap.Change change, long atMillis) {
+    private void resolve(ObservedRemoveMap.Change change, boolean isMerge, long atMillis) {
         RegistrationKey key = change.key();
         boolean isLive =
                 change.before().filter(this::isConnectedHere).isPresent()
@@ -538,7 +537,11 @@ public final class ReplicatedNamingState {
         } else if (isConnectedHere(after)) {
             map.remove(key);
         } else if (isUnhealthy(after.value())
-                && naming.ephemeral().isAliveHere(key.service(), key.client(), atMillis)) {
+                && (naming.ephemeral().isAliveHere(key.service(), key.client(), atMillis)
+                        || (isMerge
+                                && naming.expiry()
+                                        .isAliveOnThisSide(
+                                                key.service(), key.client(), atMillis)))) {
             Registration well = withHealth(after.value().registration(), true);
             show(map.update(key, new Value(well, incarnation(), false)), false, atMillis);
         } else {
@@ -603,7 +606,7 @@ public final class ReplicatedNamingState {
             return Optional.of(LossCause.CONNECTION_BROKE);
         }
         return Optional.of(
-                liveNodes.hasEnded(home) ? LossCause.NODE_RESTARTED : LossCause.NODE_AWAY);
+                liveNodes.hasRestarted(home) ? LossCause.NODE_RESTARTED : LossCause.NODE_AWAY);
     }
 
     private void adopt(

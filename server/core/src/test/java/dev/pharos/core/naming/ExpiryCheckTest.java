@@ -3,11 +3,10 @@ package dev.pharos.core.naming;
 import static dev.pharos.core.naming.ConnectionEnd.BROKEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.contact.Endpoint;
 import dev.pharos.core.contact.LossCause;
-import dev.pharos.core.contact.Partition;
-import dev.pharos.core.contact.PortState;
 import dev.pharos.core.contact.RetentionRule;
+import dev.pharos.core.contact.ReturnTime;
+import dev.pharos.core.contact.Witness;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
@@ -16,357 +15,415 @@ import dev.pharos.core.naming.EphemeralCommand.Disconnect;
 import dev.pharos.core.naming.EphemeralCommand.Register;
 import dev.pharos.core.naming.EphemeralCommand.Renew;
 import dev.pharos.core.naming.EphemeralCommand.Sweep;
+import dev.pharos.core.naming.NamingState.Registrations.Registration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The rule for lost clients on one node. Each letter is the address of one provider. */
 final class ExpiryCheckTest {
     private static final ServiceName ORDERS = new ServiceName(Namespace.PUBLIC, "g", "orders");
     private static final ServiceName OTHER = new ServiceName(Namespace.PUBLIC, "g", "other");
     private static final long MAX = 300_000;
+    private static final long GRACE = 30_000;
+    private static final String PROXY = "proxy";
+    private static final NodeId PEER = new NodeId("peer");
 
-    private NamingState state = new NamingState(10 * MAX, true, new RetentionRule(MAX));
-    private final List<Endpoint> probed = new ArrayList<>();
-    private PortState ports = PortState.UNKNOWN;
-    private long now;
+    /** Stands for the provider's own address. */
+    private static final String DIRECT = "";
+
+    private NamingState state = new NamingState(10 * MAX, true, new RetentionRule(MAX, GRACE));
+    private final Map<String, ClientId> connections = new HashMap<>();
+    private final Map<String, String> heartbeatPaths = new TreeMap<>();
+
+    /** The open connections that answer no ping. */
+    private final Set<ClientId> mute = new HashSet<>();
+
+    private final List<Witness> ofPeer = new ArrayList<>();
+    private long now = 1_000_000;
 
     @Test
-    void keepsProvidersThatAreLostTogetherForTheLongestTime() {
-        connect(ORDERS, "abc");
-        close(BROKEN, "abc");
+    void removesAtOnceIfTheOwnAddressClosesTheConnection() {
+        connect(ORDERS, DIRECT, "ab");
+        kill("ab");
+
+        assertThat(callableAfter(100)).isEmpty();
+    }
+
+    @Test
+    void knowsTheOwnAddressOfAHostNameFromItsClient() {
+        connect(ORDERS, "10.0.0.1", "a");
+        close(BROKEN, new CloseDetails(true, "10.0.0.1", ReturnTime.STANDARD), "a");
+
+        assertThat(callableAfter(100)).isEmpty();
+    }
+
+    @Test
+    void doesNotTrustAResetFromTheOwnAddress() {
+        connect(ORDERS, DIRECT, "ab");
+        close(BROKEN, CloseDetails.UNKNOWN, "ab");
+
+        assertThat(callableAfter(60_000)).isEqualTo("ab");
+        assertThat(state.expiry().unconfirmed(now))
+                .hasSize(2)
+                .allMatch(one -> one.proxy().isEmpty());
+    }
+
+    @Test
+    void recognizesAProxyOnTheMachineOfAProvider() {
+        connect(ORDERS, "a", "a");
+        connect(OTHER, "a", "x");
+        kill("ax");
+        assertThat(callableAfter(1_000)).isEqualTo("a");
+
+        connect(OTHER, PROXY, "x");
+
+        assertThat(callableAfter(60_000)).isEqualTo("a");
+    }
+
+    @Test
+    void dropsTheOnlyHostOnALoopbackPathAsNacosDoes() {
+        connect(ORDERS, "127.0.0.1", "a");
+        kill("a");
+        assertThat(callableAfter(100)).isEmpty();
+
+        beat("127.0.0.1", "b");
+        heartbeatPaths.clear();
+
+        assertThat(callableAfter(15_100)).isEmpty();
+    }
+
+    @Test
+    void keepsTheProvidersOfAFailedProxyForTheLongestTime() {
+        connect(ORDERS, PROXY, "abc");
+        kill("abc");
+
         assertThat(callableAfter(MAX)).isEqualTo("abc");
         assertThat(state.expiry().unconfirmed(now))
                 .hasSize(3)
-                .allMatch(one -> one.untilMillis() - MAX < 1_000);
+                .allMatch(one -> one.proxy().equals(Optional.of(PROXY)));
         assertThat(callableAfter(1_000)).isEmpty();
         assertThat(state.expiry().unconfirmed(now)).isEmpty();
     }
 
     @Test
     void keepsNothingIfTheProtectionIsOff() {
-        state = new NamingState(MAX, true, new RetentionRule(0));
-        connect(ORDERS, "abc");
-        beat("xyz");
-        close(BROKEN, "abc");
+        state = new NamingState(MAX, true, new RetentionRule(0, GRACE));
+        connect(ORDERS, PROXY, "abc");
+        beat(PROXY, "xyz");
+        kill("abc");
+        heartbeatPaths.clear();
+
         assertThat(callableAfter(0)).isEqualTo("xyz");
         assertThat(callableAfter(15_100)).isEmpty();
-        assertThat(probed).isEmpty();
     }
 
     @Test
-    void removesAfterAnOrderlyCloseAtOnceDuringAFault() {
-        connect(ORDERS, "abcd");
-        close(BROKEN, "abc");
-        close(ConnectionEnd.ORDERLY, "d");
+    void removesAfterAGoodbyeAtOnceDuringAFault() {
+        connect(ORDERS, PROXY, "abcd");
+        kill("abc");
+        close(ConnectionEnd.ORDERLY, CloseDetails.UNKNOWN, "d");
+
         assertThat(callableAfter(0)).isEqualTo("abc");
     }
 
     @Test
-    void countsAnApplicationWithSeveralConnectionsAsOneClient() {
-        for (String connection : List.of("x", "y", "z")) {
-            register(ORDERS, ClientId.connection(connection), "a");
+    void removesAWholeServiceIfAnotherProviderOnItsPathAnswers() {
+        connect(OTHER, PROXY, "x");
+        connect(ORDERS, PROXY, "abc");
+        kill("abc");
+
+        assertThat(callableAfter(600)).isEmpty();
+    }
+
+    /** A busy node needs many seconds to handle the closes of one proxy restart. */
+    @Test
+    void takesAnOpenConnectionWithoutAnAnswerForNoEvidence() {
+        connect(ORDERS, PROXY, "abc");
+        mute.addAll(connections.values());
+        kill("a");
+
+        assertThat(callableAfter(20_000)).isEqualTo("abc");
+    }
+
+    @Test
+    void takesAClientThatHasJustReturnedForNoEvidenceAboutALateClose() {
+        connect(ORDERS, PROXY, "ab");
+        callableAfter(60_000);
+        kill("b");
+        connect(ORDERS, PROXY, "b");
+        mute.add(connections.get("a"));
+        callableAfter(3_000);
+        kill("a");
+
+        assertThat(callableAfter(6_000)).isEqualTo("ab");
+    }
+
+    @Test
+    void takesHeartbeatsForNoEvidenceThatConnectionsHaveSurvived() {
+        beat(PROXY, "xy");
+        connect(ORDERS, PROXY, "a");
+        callableAfter(20_000);
+        kill("a");
+
+        assertThat(callableAfter(9_900)).isEqualTo("axy");
+        assertThat(callableAfter(5_200)).isEqualTo("xy");
+    }
+
+    @Test
+    void givesTheTimeToReturnWhenThePathWorksAgain() {
+        connect(ORDERS, PROXY, "abc");
+        kill("abc");
+        callableAfter(60_000);
+        connect(ORDERS, PROXY, "x");
+
+        assertThat(callableAfter(9_900)).isEqualTo("abcx");
+        assertThat(callableAfter(200)).isEqualTo("x");
+    }
+
+    @Test
+    void startsTheTimeToReturnAgainWhileOtherProvidersReturn() {
+        connect(ORDERS, PROXY, "abcd");
+        kill("abcd");
+        for (String ip : List.of("a", "b", "c")) {
+            assertThat(callableAfter(8_000)).isEqualTo("abcd");
+            connect(ORDERS, PROXY, ip);
         }
-        close(BROKEN, "xyz");
-        assertThat(callableAfter(500)).isEmpty();
-        assertThat(probed).isEmpty();
+
+        assertThat(callableAfter(9_900)).isEqualTo("abcd");
+        assertThat(callableAfter(200)).isEqualTo("abc");
     }
 
     @Test
-    void keepsBothProvidersOfASmallService() {
-        connect(OTHER, "uvwxyz");
-        connect(ORDERS, "ab");
-        close(BROKEN, "ab");
-        assertThat(callableAfter(60_000)).isEqualTo("ab");
+    void waitsForTheSlowSdkOnlyIfItsConnectionHadToEnd() {
+        connect(ORDERS, PROXY, "abc");
+        var python = new CloseDetails(true, "", ReturnTime.PYTHON_GRPC);
+        close(ConnectionEnd.MOVED, python, "a");
+        close(BROKEN, python, "b");
+
+        assertThat(callableAfter(600)).isEqualTo("ac");
+        assertThat(callableAfter(39_300)).isEqualTo("ac");
+        assertThat(state.expiry().unconfirmed(now)).isEmpty();
+        assertThat(callableAfter(300)).isEqualTo("c");
     }
 
     @Test
-    void removesKeptProvidersWhenEnoughNewProvidersHaveStarted() {
-        connect(ORDERS, "abc");
-        close(BROKEN, "abc");
-        connect(ORDERS, "xy");
-        assertThat(callableAfter(10_000)).isEqualTo("abcxy");
-        connect(ORDERS, "z");
-        assertThat(callableAfter(100)).isEqualTo("xyz");
+    void removesADirectClientThatHasLeftItsNodeAndHasNotReturned() {
+        connect(ORDERS, DIRECT, "a");
+        close(ConnectionEnd.MOVED, new CloseDetails(true, "", ReturnTime.STANDARD), "a");
+
+        assertThat(callableAfter(9_900)).isEqualTo("a");
+        assertThat(callableAfter(100)).isEmpty();
     }
 
     @Test
-    void removesTwoThirdsOfAServiceOnlyIfTheirPortsDoNotAnswer() {
-        connect(OTHER, "uvwxyz");
-        connect(ORDERS, "abc");
-        ports = PortState.ACCEPTS;
-        close(ConnectionEnd.TIMED_OUT, "ab");
-        assertThat(callableAfter(10_000)).isEqualTo("abc");
-        ports = PortState.NO_ANSWER;
-        assertThat(callableAfter(4_000)).isEqualTo("c");
+    void keepsSilentProvidersOnlyUntilAThirdOfTheServiceIsInContact() {
+        connect(OTHER, DIRECT, "uvwxyz");
+        connect(ORDERS, DIRECT, "abcd");
+        close(ConnectionEnd.TIMED_OUT, CloseDetails.UNKNOWN, "abc");
+        assertThat(callableAfter(60_000)).isEqualTo("abcd");
+
+        connect(ORDERS, DIRECT, "e");
+
+        assertThat(callableAfter(200)).isEqualTo("de");
     }
 
     @Test
-    void removesAProviderThatDiesDuringTheFault() {
-        connect(ORDERS, "abc");
-        ports = PortState.ACCEPTS;
-        close(BROKEN, "abc");
-        assertThat(callableAfter(60_000)).isEqualTo("abc");
-        ports = PortState.REFUSES;
-        assertThat(callableAfter(2_000)).isEmpty();
-    }
+    void keepsTheOnlyInstanceOfAServiceIfItFallsSilent() {
+        beat(DIRECT, "a");
+        heartbeatPaths.clear();
 
-    @Test
-    void waitsForTheSlowestClient() {
-        connect(ORDERS, "abc");
-        close(BROKEN, "abc");
-        register(ORDERS, ClientId.connection("new a"), "a");
-        register(ORDERS, ClientId.connection("new b"), "b");
-        assertThat(callableAfter(40_000)).isEqualTo("abc");
-        assertThat(callableAfter(1_000)).isEqualTo("ab");
-    }
-
-    /** An overloaded node needs many seconds to handle the closes of one proxy restart. */
-    @Test
-    void takesASlowWaveOfClosesForOneFault() {
-        connect(ORDERS, "abc");
-        List<ClientId> others =
-                IntStream.range(0, 1_500).mapToObj(i -> ClientId.connection("c" + i)).toList();
-        others.forEach(id -> register(OTHER, id, id.value()));
-        close(BROKEN, "a");
-        for (int i = 0; i < others.size(); i++) {
-            ClientId id = others.get(i);
-            state.apply(new Disconnect(id, BROKEN, now));
-            register(OTHER, ClientId.connection("new" + i), id.value());
-            callableAfter(i % 30 == 29 ? 300 : 0);
-        }
-        assertThat(callableAfter(5_000)).isEqualTo("abc");
-    }
-
-    /** The gRPC server forgets a connection a moment before the state machine learns of its end. */
-    @Test
-    void keepsAProviderIfACheckRunsWhileItsConnectionIsBeingClosed() {
-        connect(ORDERS, "abc");
-        Map<ClientId, Long> silent = new TreeMap<>();
-        List.of("a", "b", "c").forEach(id -> silent.put(ClientId.connection(id), 0L));
-        state.ephemeral().updateSilentConnections(silent, now);
-        callableAfter(25_000);
-        silent.remove(ClientId.connection("a"));
-        state.ephemeral().updateSilentConnections(silent, now);
-        callableAfter(100);
-        close(ConnectionEnd.TIMED_OUT, "a");
-        assertThat(callableAfter(1_000)).isEqualTo("abc");
-    }
-
-    @Test
-    void neitherKeepsNorProbesInstancesThatNeverSentAHeartbeat() {
-        List.of("a", "b", "c").forEach(ip -> register(ORDERS, address(ip), ip));
+        assertThat(callableAfter(MAX)).isEqualTo("a");
         assertThat(callableAfter(15_100)).isEmpty();
-        assertThat(probed).isEmpty();
     }
 
     @Test
-    void doesNotTakeSlowScriptsForAFault() {
-        beat("abcd");
-        for (int round = 0; round < 7; round++) {
-            callableAfter(12_000);
-            for (String ip : (round < 6 ? "abcd" : "bcd").split("")) {
-                state.apply(new Renew(ORDERS, address(ip), now));
-            }
-        }
-        assertThat(callableAfter(3_100)).isEqualTo("bcd");
-        assertThat(probed).isEmpty();
+    void removesAnInstanceWhoseAddressAnotherServiceHasTaken() {
+        connect(ORDERS, DIRECT, "ab");
+        close(ConnectionEnd.TIMED_OUT, CloseDetails.UNKNOWN, "ab");
+        callableAfter(20_000);
+        connect(OTHER, PROXY, "a");
+
+        assertThat(callableAfter(9_900)).isEqualTo("ab");
+        assertThat(callableAfter(100)).isEqualTo("b");
     }
 
     @Test
-    void doesNotTakeSilenceWithinALongTimeoutForAFault() {
+    void acceptsAWitnessOfAnotherNode() {
+        ofPeer.add(new Witness(ClientId.connection("remote"), PROXY, 0, 0, false));
+        connect(ORDERS, PROXY, "a");
+        kill("a");
+
+        assertThat(callableAfter(600)).isEmpty();
+    }
+
+    @Test
+    void givesTheTimeToReturnIfTheProxyHasDroppedOnlyThisNode() {
+        ofPeer.add(new Witness(ClientId.connection("remote"), PROXY, 0, 0, false));
+        connect(ORDERS, PROXY, "ab");
+        kill("ab");
+
+        assertThat(callableAfter(9_900)).isEqualTo("ab");
+        assertThat(callableAfter(200)).isEmpty();
+    }
+
+    @Test
+    void countsTheClientsOfAnOlderNodeUnlessThatNodeReportsTheirLoss() {
+        state.expiry().witnesses().setHasOlderPeer(true);
+        adopt("x", Optional.empty());
+        connect(ORDERS, PROXY, "a");
+        kill("a");
+        assertThat(callableAfter(2_500)).isEqualTo("x");
+
+        connect(ORDERS, PROXY, "b");
+        kill("b");
+        callableAfter(1_500);
+        adopt("x", Optional.of(LossCause.CONNECTION_BROKE));
+
+        assertThat(callableAfter(20_000)).isEqualTo("bx");
+    }
+
+    @Test
+    void givesTheTimeToReturnAfterAPauseOfThisNode() {
+        connect(ORDERS, DIRECT, "ab");
+        kill("a");
+        state.expiry().startListening(++now);
+
+        assertThat(callableAfter(9_900)).isEqualTo("ab");
+        assertThat(callableAfter(100)).isEqualTo("b");
+    }
+
+    @Test
+    void waitsAThirdLongerThanTheGracePeriodForTheClientsOfAnUnreachableNode() {
+        connect(ORDERS, PROXY, "ab");
+        adopt("x", Optional.of(LossCause.NODE_AWAY));
+        callableAfter(GRACE);
+        adopt("x", Optional.of(LossCause.NODE_UNREACHABLE));
+
+        assertThat(callableAfter(9_900)).isEqualTo("abx");
+        assertThat(state.expiry().unconfirmed(now)).isEmpty();
+        assertThat(callableAfter(200)).isEqualTo("ab");
+    }
+
+    @Test
+    void takesAWorkingPathForNoEvidenceAboutTheClientsOfAnUnreachableNode() {
+        connect(OTHER, PROXY, "ab");
+        adopt("x", Optional.of(LossCause.NODE_UNREACHABLE));
+
+        assertThat(callableAfter(60_000)).isEqualTo("x");
+    }
+
+    @Test
+    void removesHiddenClientsForGoodWhenTheirNodeHasRestarted() {
+        connect(ORDERS, PROXY, "ab");
+        adopt("x", Optional.of(LossCause.NODE_UNREACHABLE));
+        assertThat(callableAfter(1_000)).isEqualTo("ab");
+        assertThat(state.ephemeral().findRegistration(ORDERS, connections.get("x"))).isPresent();
+
+        adopt("x", Optional.of(LossCause.NODE_RESTARTED));
+        callableAfter(100);
+
+        assertThat(state.ephemeral().findRegistration(ORDERS, connections.get("x"))).isEmpty();
+    }
+
+    @Test
+    void countsHttpClientsAsClientsOfASilentNodeForALimitedTime() {
+        state.expiry().recordSilentNode(true, now);
+        beat(PROXY, "abc");
+        heartbeatPaths.remove("a");
+        assertThat(callableAfter(39_900)).isEqualTo("abc");
+        assertThat(callableAfter(200)).isEqualTo("bc");
+
+        callableAfter(MAX);
+        beat(PROXY, "b");
+        heartbeatPaths.remove("b");
+
+        assertThat(callableAfter(15_200)).isEqualTo("c");
+    }
+
+    @Test
+    void doesNotKeepInstancesThatNeverSentAHeartbeat() {
+        List.of("a", "b", "c").forEach(ip -> register(ORDERS, address(ip), ip));
+
+        assertThat(callableAfter(15_100)).isEmpty();
+    }
+
+    @Test
+    void takesSilenceWithinALongTimeoutForNoLoss() {
         var timeouts =
                 Map.of(
                         HeartbeatPolicy.TIMEOUT_KEY,
                         "3600000",
                         HeartbeatPolicy.REMOVAL_KEY,
                         "3600000");
-        for (String ip : List.of("a", "b", "c")) {
-            Instance patient = Instance.at(ORDERS, ip, 80).withMetadata(timeouts);
-            state.apply(new Register(ORDERS, address(ip), List.of(patient), true, now));
-            state.apply(new Renew(ORDERS, address(ip), now));
-        }
-        beat("d");
-        assertThat(callableAfter(15_100)).isEqualTo("abc");
-    }
+        Instance patient = Instance.at(ORDERS, "a", 80).withMetadata(timeouts);
+        state.apply(new Register(ORDERS, address("a"), List.of(patient), true, now));
+        state.apply(new Renew(ORDERS, address("a"), PROXY, now));
+        beat(PROXY, "b");
 
-    @Test
-    void stopsBlamingANodeThatHasBeenUnreachableForLong() {
-        state.expiry().partitions().record(Partition.PARTIAL, now);
-        beat("a");
-        assertThat(callableAfter(MAX)).isEqualTo("a");
-        beat("a");
-        assertThat(callableAfter(15_100)).isEmpty();
-    }
-
-    @Test
-    void keepsAProviderWhoseFirstHeartbeatIsLostInAPartition() {
-        register(ORDERS, address("a"), "a");
-        state.expiry().partitions().record(Partition.PARTIAL, now);
-        assertThat(callableAfter(MAX)).isEqualTo("a");
-        assertThat(probed).isEmpty();
+        assertThat(callableAfter(60_000)).isEqualTo("ab");
+        assertThat(state.expiry().reports(now)).isEmpty();
     }
 
     @Test
     void letsAnOperatorRemoveTheUnconfirmedInstancesOfOneService() {
-        connect(OTHER, "xy");
-        connect(ORDERS, "ab");
-        beat("c");
-        close(BROKEN, "abxy");
+        connect(OTHER, PROXY, "xy");
+        connect(ORDERS, PROXY, "ab");
+        beat(PROXY, "c");
+        heartbeatPaths.clear();
+        kill("abxy");
         assertThat(callableAfter(20_000)).isEqualTo("abc");
+
         assertThat(state.expiry().dismiss(Optional.of(ORDERS), now)).hasSize(3);
+
         assertThat(callableAfter(100)).isEmpty();
         assertThat(state.expiry().unconfirmed(now)).hasSize(2);
     }
 
     @Test
     void closesASilentConnectionWhoseAddressIsRegisteredAgain() {
-        connect(ORDERS, "a");
-        state.ephemeral().updateSilentConnections(Map.of(ClientId.connection("a"), 0L), now);
-        register(ORDERS, ClientId.connection("new"), "a");
-        assertThat(state.ephemeral().drainReplacedConnections())
-                .containsExactly(ClientId.connection("a"));
-        state.apply(new EphemeralCommand.Deregister(ORDERS, ClientId.connection("new"), now));
+        connect(ORDERS, PROXY, "a");
+        ClientId silent = connections.get("a");
+        state.ephemeral().updateSilentConnections(Map.of(silent, now), ++now);
+
+        connect(ORDERS, PROXY, "a");
+
+        assertThat(state.ephemeral().drainReplacedConnections()).containsExactly(silent);
+        state.apply(new EphemeralCommand.Deregister(ORDERS, connections.get("a"), now));
         assertThat(callableAfter(0)).isEmpty();
     }
 
-    @Test
-    void doesNotKeepADeadProviderBecauseANodeHasLostHeartbeats() {
-        beat("abc");
-        assertThat(callableAfter(5_100)).isEqualTo("abc");
-        state.expiry().recordNodeStop(now);
-        assertThat(callableAfter(4_900)).isEqualTo("abc");
-        beat("bc");
-        assertThat(callableAfter(5_100)).isEqualTo("bc");
+    private ClientId newConnection(String path, String ip) {
+        String id = ClientId.connectionId(++now, path.equals(DIRECT) ? ip : path, 1);
+        return ClientId.connection(id);
     }
 
-    @Test
-    void keepsAnInstanceWithoutAnyHeartbeatOnlyWhileOtherProvidersAreLost() {
-        connect(OTHER, "xyz");
-        register(ORDERS, address("a"), "a");
-        close(BROKEN, "xyz");
-        assertThat(callableAfter(60_000)).isEqualTo("a");
-        connect(OTHER, "xyz");
-        assertThat(callableAfter(41_000)).isEmpty();
-    }
-
-    @Test
-    void keepsTheSlowestProviderIfAProxyFailsTogetherWithANode() {
-        beat("abc");
-        assertThat(callableAfter(2_000)).isEqualTo("abc");
-        state.expiry().recordNodeStop(now);
-        assertThat(callableAfter(8_000)).isEqualTo("abc");
-        beat("bc");
-        assertThat(callableAfter(6_000)).isEqualTo("abc");
-    }
-
-    @Test
-    void keepsAMovingClientForItsRedoDelay() {
-        connect(ORDERS, "ab");
-        closeSlowClient(ConnectionEnd.MOVED, "a");
-        assertThat(callableAfter(39_900)).isEqualTo("ab");
-        assertThat(state.expiry().unconfirmed(now)).isEmpty();
-        assertThat(callableAfter(100)).isEqualTo("b");
-    }
-
-    @Test
-    void waitsLongerForAMovingClientIfItsPortAccepts() {
-        ports = PortState.ACCEPTS;
-        connect(ORDERS, "ab");
-        close(ConnectionEnd.MOVED, "a");
-        assertThat(callableAfter(24_900)).isEqualTo("ab");
-        assertThat(state.expiry().unconfirmed(now)).isEmpty();
-        assertThat(callableAfter(200)).isEqualTo("b");
-    }
-
-    @Test
-    void keepsASlowClientThatReconnectsASecondTime() {
-        connect(ORDERS, "ab");
-        closeSlowClient(ConnectionEnd.REPLACED, "a");
-        assertThat(callableAfter(30_000)).isEqualTo("ab");
-        register(ORDERS, ClientId.connection("second"), "a");
-        assertThat(callableAfter(8_000)).isEqualTo("ab");
-        closeSlowClient(ConnectionEnd.ORDERLY, "second");
-        assertThat(callableAfter(30_000)).isEqualTo("ab");
-    }
-
-    @Test
-    void endsTheRedoDelayIfThePortRefuses() {
-        ports = PortState.REFUSES;
-        connect(ORDERS, "ab");
-        closeSlowClient(ConnectionEnd.MOVED, "a");
-        assertThat(callableAfter(9_900)).isEqualTo("ab");
-        assertThat(callableAfter(300)).isEqualTo("b");
-    }
-
-    @Test
-    void givesNoRedoDelayToAClientThatHasCrashed() {
-        connect(ORDERS, "ab");
-        closeSlowClient(BROKEN, "a");
-        assertThat(callableAfter(500)).isEqualTo("b");
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"NODE_UNREACHABLE", "NODE_RESTARTED"})
-    void waitsBeyondTheGracePeriodIfThePortAccepts(LossCause cause) {
-        ports = PortState.ACCEPTS;
-        endGracePeriodOfProviderA(cause);
-        assertThat(callableAfter(14_900)).isEqualTo("abc");
-        assertThat(state.expiry().unconfirmed(now)).isEmpty();
-        assertThat(callableAfter(200)).isEqualTo("bc");
-    }
-
-    @Test
-    void waitsOnlyForTheGracePeriodIfTheProtectionIsOff() {
-        state = new NamingState(MAX, true, new RetentionRule(0));
-        ports = PortState.ACCEPTS;
-        endGracePeriodOfProviderA(LossCause.NODE_UNREACHABLE);
-        assertThat(callableAfter(100)).isEqualTo("bc");
-        assertThat(probed).isEmpty();
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"REFUSES", "NO_ANSWER", "UNKNOWN"})
-    void removesAfterTheGracePeriodUnlessThePortAccepts(PortState port) {
-        ports = port;
-        endGracePeriodOfProviderA(LossCause.NODE_UNREACHABLE);
-        assertThat(callableAfter(200)).isEqualTo("bc");
-    }
-
-    private void endGracePeriodOfProviderA(LossCause cause) {
-        connect(ORDERS, "abc");
-        EphemeralServices ephemeral = state.ephemeral();
-        var registration = ephemeral.findRegistration(ORDERS, ClientId.connection("a"));
-        var status =
-                new NamingState.RegistrationStatus(
-                        Optional.of(cause),
-                        false,
-                        cause == LossCause.NODE_RESTARTED,
-                        new NodeId("stopped"));
-        ephemeral.keepRestored(new GracePeriod(now, 0));
-        ephemeral.adoptRemote(ORDERS, registration.orElseThrow(), status, now);
-    }
-
-    private void closeSlowClient(ConnectionEnd end, String connection) {
-        state.apply(new Disconnect(ClientId.connection(connection), end, 30_000, now));
-    }
-
-    private void connect(ServiceName service, String providers) {
+    private void connect(ServiceName service, String path, String providers) {
         for (String ip : providers.split("")) {
-            register(service, ClientId.connection(ip), ip);
+            connections.put(ip, newConnection(path, ip));
+            register(service, connections.get(ip), ip);
         }
     }
 
-    private void beat(String providers) {
+    /** Adds or updates a provider that is connected to another node, through the proxy. */
+    private void adopt(String ip, Optional<LossCause> loss) {
+        ClientId client = connections.computeIfAbsent(ip, _ -> newConnection(PROXY, ip));
+        var registration = new Registration(client, false, List.of(Instance.at(ORDERS, ip, 80)), 1);
+        var status = new NamingState.RegistrationStatus(loss, false, false, PEER);
+        state.ephemeral().adoptRemote(ORDERS, registration, status, now);
+    }
+
+    private void beat(String path, String providers) {
         for (String ip : providers.split("")) {
+            heartbeatPaths.put(ip, path.equals(DIRECT) ? ip : path);
             register(ORDERS, address(ip), ip);
-            state.apply(new Renew(ORDERS, address(ip), now));
+            state.apply(new Renew(ORDERS, address(ip), heartbeatPaths.get(ip), now));
         }
     }
 
@@ -379,25 +436,41 @@ final class ExpiryCheckTest {
         state.apply(new Register(service, client, instances, client.isEphemeralAddress(), now));
     }
 
-    private void close(ConnectionEnd end, String connections) {
-        for (String id : connections.split("")) {
-            state.apply(new Disconnect(ClientId.connection(id), end, now));
+    /** Closes connections from the other end. The node cannot see whether a proxy has done that. */
+    private void kill(String providers) {
+        close(BROKEN, new CloseDetails(true, "", ReturnTime.STANDARD), providers);
+    }
+
+    private void close(ConnectionEnd end, CloseDetails details, String providers) {
+        for (String ip : providers.split("")) {
+            state.apply(new Disconnect(connections.get(ip), end, details, now));
         }
     }
 
     private String callableAfter(long millis) {
         for (long left = millis; left > 0; left -= 100) {
             now += 100;
-            state.apply(new Sweep(now));
-            for (Endpoint port : state.expiry().probes().takeDue(now)) {
-                probed.add(port);
-                state.expiry().probes().record(port, ports);
+            if (now % 5_000 < 100) {
+                heartbeatPaths.forEach(
+                        (ip, path) -> state.apply(new Renew(ORDERS, address(ip), path, now)));
             }
+            answerRollCall();
+            state.apply(new Sweep(now));
         }
         return state.view(ORDERS).orElseThrow().instances().stream()
                 .filter(Instance::isCallable)
                 .map(Instance::ip)
                 .sorted()
                 .reduce("", String::concat);
+    }
+
+    private void answerRollCall() {
+        Witnesses witnesses = state.expiry().witnesses();
+        witnesses.acceptOwn(
+                witnesses.answer(state.expiry().rollCall(), now).stream()
+                        .filter(one -> !mute.contains(one.client()))
+                        .map(one -> one.sendsHeartbeats() ? one : one.heardAt(now))
+                        .toList());
+        witnesses.accept(PEER, ofPeer.stream().map(one -> one.heardAt(now)).toList());
     }
 }

@@ -40,7 +40,7 @@ final class EphemeralSnapshotLaws {
                 random -> {
                     ReplicatedNamingState state =
                             new ReplicatedNamingState(new NamingState(10, true));
-                    state.joinCluster(new NodeIncarnation(new NodeId("n"), 1), 0, 0);
+                    state.joinCluster(new NodeIncarnation(new NodeId("n"), 1), 0);
                     check(random, state);
                 });
     }
@@ -52,11 +52,11 @@ final class EphemeralSnapshotLaws {
     @Test
     void removesClusterEntriesOnANodeThatIsStandaloneNow() {
         ReplicatedNamingState before = new ReplicatedNamingState(new NamingState(10, true));
-        before.joinCluster(new NodeIncarnation(new NodeId("n"), 1), 0, 0);
+        before.joinCluster(new NodeIncarnation(new NodeId("n"), 1), 0);
         before.apply(register(1, 1));
         before.apply(register(1, 2));
         ReplicatedNamingState alone = new ReplicatedNamingState(new NamingState(10, true));
-        alone.restore(before.snapshot(0), 0, 10);
+        alone.restore(before.snapshot(0), 0);
         alone.apply(new Deregister(service(1), client(1), 1));
 
         EphemeralSnapshot after = before.snapshot(0).withWrites(alone.drain());

@@ -41,7 +41,7 @@ final class ReconnectTest {
     @Test
     void takesOverAddressesOfTheLostNode() {
         assertThat(b.ips()).containsExactly("x", "y");
-        b.replicatedNamingState.apply(new Disconnect(NEW, 6_000));
+        b.replicatedNamingState.apply(new Disconnect(NEW, 10_000));
         assertThat(b.ips()).as("the removed instance stays removed").containsExactly("y");
     }
 
@@ -50,13 +50,13 @@ final class ReconnectTest {
     void keepsInstancesWhileAClientReconnectsTwice() {
         b.replicatedNamingState.apply(new Disconnect(NEW, 0));
         b.sendWritesTo(c);
-        b.replicatedNamingState.apply(new Sweep(5_999));
+        b.replicatedNamingState.apply(new Sweep(9_999));
         assertThat(b.ips()).isEqualTo(c.ips()).containsExactly("x", "y");
         c.register(NEXT, "x").sendWritesTo(b);
-        b.replicatedNamingState.apply(new Sweep(6_000));
+        b.replicatedNamingState.apply(new Sweep(10_000));
         b.sendWritesTo(c);
         assertThat(b.ips()).isEqualTo(c.ips()).containsExactly("x", "y");
-        c.replicatedNamingState.apply(new Disconnect(NEXT, 12_000));
+        c.replicatedNamingState.apply(new Disconnect(NEXT, 20_000));
         c.sendWritesTo(b);
         assertThat(b.ips()).isEqualTo(c.ips()).containsExactly("y");
     }
@@ -75,7 +75,7 @@ final class ReconnectTest {
         b.replicatedNamingState.apply(new Disconnect(NEW, 0));
         b.observe(A, 1, Presence.PRESENT, false);
         b.observe(A, 1, Presence.AWAY, false);
-        b.replicatedNamingState.apply(new Sweep(6_000));
+        b.replicatedNamingState.apply(new Sweep(10_000));
         b.sendWritesTo(c);
         assertThat(b.ips()).isEqualTo(c.ips()).containsExactly("y");
         assertThat(b.replicatedNamingState.digest()).isEqualTo(c.replicatedNamingState.digest());

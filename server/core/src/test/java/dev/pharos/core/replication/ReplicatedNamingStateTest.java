@@ -2,7 +2,6 @@ package dev.pharos.core.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.contact.Partition;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
@@ -67,30 +66,6 @@ final class ReplicatedNamingStateTest {
         assertThat(b.instances())
                 .isEqualTo(a.instances())
                 .containsExactly(Instance.at(ORDERS, "x", 80));
-    }
-
-    @Test
-    void notesClientsThatReturnAtAnotherNode() {
-        SingleReplica c = new SingleReplica(new NodeId("c"), 1);
-        c.register(ONE, "x");
-        connectBoth();
-        a.merge(c, 0);
-        b.merge(c, 0);
-
-        b.replicatedNamingState.applyInOrder(
-                a.register(ClientId.connection("new"), "y").replicatedNamingState.drain(), 5);
-        assertThat(b.state.ephemeral().lastReturnMillis()).isNegative();
-        b.replicatedNamingState.applyInOrder(a.register(TWO, "x").replicatedNamingState.drain(), 7);
-
-        assertThat(b.state.ephemeral().lastReturnMillis()).isEqualTo(7);
-
-        a.replicatedNamingState.apply(new Disconnect(TWO, 0));
-        a.sendWritesTo(b);
-        a.register(ClientId.connection("flapping"), "x");
-        b.replicatedNamingState.applyInOrder(a.replicatedNamingState.drain(), 9);
-        assertThat(b.state.ephemeral().lastReturnMillis())
-                .as("after a mere reconnect")
-                .isEqualTo(7);
     }
 
     @Test
@@ -193,7 +168,7 @@ final class ReplicatedNamingStateTest {
         a.register(ONE, "x");
         a.sendWritesTo(b);
         b.observe(A, 1, Presence.AWAY, false);
-        b.register(TWO, "x").replicatedNamingState.apply(new Disconnect(TWO, 6_000));
+        b.register(TWO, "x").replicatedNamingState.apply(new Disconnect(TWO, 10_000));
         a.merge(b, 0);
         assertThat(a.ips()).containsExactly("x");
         b.merge(a, 0);
@@ -208,7 +183,7 @@ final class ReplicatedNamingStateTest {
         a.register(ONE, "x").register(TWO, "y");
         a.sendWritesTo(b);
         SingleReplica again = new SingleReplica(A, 1);
-        again.replicatedNamingState.restore(a.replicatedNamingState.snapshot(0), 0, GRACE);
+        again.replicatedNamingState.restore(a.replicatedNamingState.snapshot(0), 0);
         assertThat(again.replicatedNamingState.incarnation().boot())
                 .as("a new incarnation")
                 .isGreaterThan(1);
@@ -229,7 +204,7 @@ final class ReplicatedNamingStateTest {
         a.register(TWO, "y");
         a.sendWritesTo(b);
         SingleReplica again = new SingleReplica(A, 5);
-        again.replicatedNamingState.restore(old, 0, GRACE);
+        again.replicatedNamingState.restore(old, 0);
         assertThat(again.ips()).containsExactly("x");
         again.merge(b, 0);
         assertThat(again.ips()).containsExactly("y");
@@ -247,7 +222,7 @@ final class ReplicatedNamingStateTest {
         }
         a.sendWritesTo(b);
         SingleReplica again = new SingleReplica(A, 5);
-        again.replicatedNamingState.restore(old, 0, GRACE);
+        again.replicatedNamingState.restore(old, 0);
         Instance heavy = Instance.at(ORDERS, "x", 80).withWeight(2);
         again.replicatedNamingState.apply(new Register(ORDERS, client, List.of(heavy), true, 0));
         again.sendWritesTo(b);
@@ -272,7 +247,7 @@ final class ReplicatedNamingStateTest {
                                 .covers(new WriteId(new NodeIncarnation(A, 4), 9)))
                 .isTrue();
         SingleReplica again = new SingleReplica(A, 2);
-        again.replicatedNamingState.restore(old, 0, GRACE);
+        again.replicatedNamingState.restore(old, 0);
         again.register(address("z"), "z").replicatedNamingState.drain();
         again.merge(b, 0);
         assertThat(again.ips()).containsExactly("y", "z");
@@ -318,7 +293,7 @@ final class ReplicatedNamingStateTest {
         NamingState alone = new NamingState(60_000, true);
         ReplicatedNamingState state = new ReplicatedNamingState(alone);
         state.apply(new Register(ORDERS, ONE, List.of(Instance.at(ORDERS, "x", 80)), false, 0));
-        a.replicatedNamingState.restore(state.snapshot(0), 0, GRACE);
+        a.replicatedNamingState.restore(state.snapshot(0), 0);
         a.sendWritesTo(b);
         assertThat(b.ips()).containsExactly("x");
         a.replicatedNamingState.apply(new Sweep(GRACE));
@@ -346,7 +321,7 @@ final class ReplicatedNamingStateTest {
         ClientId client = ownedBy(A);
         a.register(client, "x");
         a.sendWritesTo(b);
-        b.observe(new LiveNodes(new TreeMap<>(), List.of(B), false, Partition.NONE), 29_000);
+        b.observe(new LiveNodes(new TreeMap<>(), List.of(B), false, false), 29_000);
         b.replicatedNamingState.apply(new Sweep(40_000));
         assertThat(b.instances()).singleElement().matches(Instance::healthy);
         b.replicatedNamingState.apply(new Sweep(60_000));

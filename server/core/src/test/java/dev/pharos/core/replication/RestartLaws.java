@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Restarts between random registrations; {@code -Dseed=} repeats a failure. */
 final class RestartLaws {
-    private static final long GRACE = 10_000;
+    private static final long GRACE = 30_000;
     private static final int SERVICES = 3;
     private static final int CLIENTS = 5;
 
@@ -40,7 +40,7 @@ final class RestartLaws {
                     NamingState before = registered(random);
                     NamingState after = new NamingState(10, true);
                     new ReplicatedNamingState(after)
-                            .restore(new ReplicatedNamingState(before).snapshot(0), 0, GRACE);
+                            .restore(new ReplicatedNamingState(before).snapshot(0), 0);
                     var expected = addresses(before);
                     assertThat(addresses(after)).isEqualTo(expected);
                     List<EphemeralCommand> returning = returningClients(random, 1);
@@ -62,8 +62,7 @@ final class RestartLaws {
                     NamingState uninterrupted = registered(random);
                     NamingState restarted = new NamingState(10, true);
                     new ReplicatedNamingState(restarted)
-                            .restore(
-                                    new ReplicatedNamingState(uninterrupted).snapshot(0), 0, GRACE);
+                            .restore(new ReplicatedNamingState(uninterrupted).snapshot(0), 0);
                     returningClients(random, 1).forEach(restarted::apply);
                     assertThat(addresses(restarted)).isEqualTo(addresses(uninterrupted));
                     restarted.apply(new Sweep(GRACE));
@@ -88,7 +87,7 @@ final class RestartLaws {
                     for (int restart = 1; restart <= 4; restart++) {
                         NamingState next = new NamingState(10, true);
                         new ReplicatedNamingState(next)
-                                .restore(new ReplicatedNamingState(now).snapshot(0), 0, GRACE);
+                                .restore(new ReplicatedNamingState(now).snapshot(0), 0);
                         List<EphemeralCommand> returning = returningClients(random, restart);
                         returning.subList(0, random.nextInt(returning.size())).forEach(next::apply);
                         next.apply(new Sweep(GRACE - 1));

@@ -16,7 +16,6 @@ import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.ServiceView;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -52,13 +51,11 @@ final class RestartTest {
         restart(published(OLD, "a", "b", "c"));
 
         after.apply(published(START + GRACE - 1_000, NEW, "a"));
-        after.apply(published(START + GRACE + 8_000, ClientId.connection("late"), "b"));
-        after.apply(new Sweep(START + GRACE + 17_999));
+        after.apply(published(START + GRACE + 500, ClientId.connection("late"), "b"));
+        after.apply(new Sweep(START + GRACE + 2_499));
         assertThat(ips()).containsExactly("a", "b", "c");
-        assertThat(after.ephemeral().isRestartGraceProlonged(START + GRACE - 1)).isFalse();
-        assertThat(after.ephemeral().isRestartGraceProlonged(START + GRACE)).isTrue();
 
-        after.apply(new Sweep(START + GRACE + 18_000));
+        after.apply(new Sweep(START + GRACE + 2_500));
         assertThat(ips()).containsExactly("a", "b");
     }
 
@@ -87,20 +84,6 @@ final class RestartTest {
     }
 
     @Test
-    void waitsTenGracePeriodsAtMost() {
-        String[] all = IntStream.range(0, 100).mapToObj(i -> "ip" + i).toArray(String[]::new);
-        restart(published(OLD, all));
-        for (int i = 0; i < 60; i++) {
-            after.apply(published(START + i * 5_000L, ClientId.connection("c" + i), all[i]));
-        }
-
-        after.apply(new Sweep(START + 10 * GRACE - 1));
-        assertThat(ips()).hasSize(100);
-        after.apply(new Sweep(START + 10 * GRACE));
-        assertThat(ips()).hasSize(60);
-    }
-
-    @Test
     void keepsClientsThatReturnOnANewConnection() {
         restart(published(OLD, "a"));
         after.apply(published(NEW, "a"));
@@ -121,7 +104,7 @@ final class RestartTest {
         restart(published(OLD, "a", "b"));
         after.apply(published(NEW, "a"));
         assertThat(ips()).containsExactly("a", "b");
-        after.apply(new Disconnect(NEW, 6_000));
+        after.apply(new Disconnect(NEW, 10_000));
         assertThat(ips()).containsExactly("b");
         after.apply(new Sweep(START + GRACE));
         assertThat(ips()).isEmpty();
@@ -133,13 +116,13 @@ final class RestartTest {
         restart(published(OLD, "a"));
         after.apply(published(START + GRACE - 1, NEW, "a"));
         after.apply(new Disconnect(NEW, START + GRACE));
-        after.apply(new Sweep(START + GRACE + 5_999));
+        after.apply(new Sweep(START + GRACE + 9_999));
         assertThat(ips()).containsExactly("a");
         ClientId again = ClientId.connection("again");
         after.apply(published(again, "a"));
-        after.apply(new Sweep(START + GRACE + 6_000));
+        after.apply(new Sweep(START + GRACE + 10_000));
         assertThat(ips()).containsExactly("a");
-        after.apply(new Deregister(ORDERS, again, START + GRACE + 6_000));
+        after.apply(new Deregister(ORDERS, again, START + GRACE + 10_000));
         assertThat(ips()).isEmpty();
     }
 
@@ -148,7 +131,7 @@ final class RestartTest {
         restart(published(OLD, "a"));
         after.apply(published(START, NEW, "a"));
         after.apply(new Disconnect(NEW, START + 1));
-        after.apply(new Sweep(START + 6_001));
+        after.apply(new Sweep(START + 10_001));
         assertThat(ips()).isEmpty();
     }
 
@@ -218,7 +201,7 @@ final class RestartTest {
         before.apply(beating("10.0.0.9"));
         before.apply(new Sweep(20_000));
         new ReplicatedNamingState(after)
-                .restore(new ReplicatedNamingState(before).snapshot(0), START, GRACE);
+                .restore(new ReplicatedNamingState(before).snapshot(0), START);
         assertThat(instances()).singleElement().matches(instance -> !instance.healthy());
         after.apply(new Renew(ORDERS, BEATING, START));
         assertThat(instances()).singleElement().matches(Instance::healthy);
@@ -246,7 +229,7 @@ final class RestartTest {
     private void restart(Register... registered) {
         Stream.of(registered).forEach(before::apply);
         new ReplicatedNamingState(after)
-                .restore(new ReplicatedNamingState(before).snapshot(0), START, GRACE);
+                .restore(new ReplicatedNamingState(before).snapshot(0), START);
     }
 
     private static Register published(ClientId connection, String... ips) {

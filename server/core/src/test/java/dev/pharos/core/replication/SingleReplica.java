@@ -2,7 +2,6 @@ package dev.pharos.core.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.contact.Partition;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand.Register;
@@ -22,8 +21,7 @@ final class SingleReplica {
     final ReplicatedNamingState replicatedNamingState = new ReplicatedNamingState(state);
 
     SingleReplica(NodeId id, long boot) {
-        replicatedNamingState.joinCluster(
-                new NodeIncarnation(id, boot), 0, ReplicatedNamingStateTest.GRACE);
+        replicatedNamingState.joinCluster(new NodeIncarnation(id, boot), 0);
     }
 
     SingleReplica register(ClientId client, String... ips) {
@@ -66,7 +64,7 @@ final class SingleReplica {
                 presence == Presence.PRESENT
                         ? List.of(replicatedNamingState.incarnation().node(), other)
                         : List.of(replicatedNamingState.incarnation().node());
-        observe(new LiveNodes(peers, living, complete, Partition.NONE), atMillis);
+        observe(new LiveNodes(peers, living, complete, false), atMillis);
     }
 
     void observe(LiveNodes liveNodes, long atMillis) {

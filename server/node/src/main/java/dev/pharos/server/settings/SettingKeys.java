@@ -579,8 +579,7 @@ public final class SettingKeys {
             SERVICES.guard(
                     SettingKey.text(
                             "pharos.registry.allowed-networks", AllowedNetworks.STANDARD, NETWORKS),
-                    "The networks that the node may contact for health checks, probes of"
-                            + " unconfirmed instances, UDP pushes"
+                    "The networks that the node may contact for health checks, UDP pushes"
                             + " and links. Put ! before a network to exclude it. If an"
                             + " address matches several entries, the most specific entry"
                             + " applies. Instances outside the allowed networks are not"
@@ -631,9 +630,8 @@ public final class SettingKeys {
                             Unit.s,
                             "1s..1h"),
                     "How long instances stay visible after a restart of the node, so that their"
-                            + " clients have time to reconnect. If clients are still reconnecting"
-                            + " at the end of this time, the node waits longer, up to ten times"
-                            + " this value.");
+                            + " clients have time to reconnect. Unless unconfirmed-max is 0, they stay"
+                            + " a third longer. The node also waits while clients are still reconnecting.");
     public static final SettingKey<Duration> AWAY_GRACE =
             SERVICES.equal(
                     SettingKey.duration(
@@ -644,9 +642,9 @@ public final class SettingKeys {
                     "When a node fails, the instances of its gRPC clients stay visible for this"
                             + " long, so that the clients can fail over to another node. The time"
                             + " is counted from the last message that the failed node sent. That"
-                            + " message can be up to 2 s older than the failure. If clients are"
-                            + " still reconnecting at the end of this time, the cluster waits"
-                            + " longer, up to ten times this value.",
+                            + " message can be up to 2 s older than the failure. Unless unconfirmed-max"
+                            + " is 0, the instances stay a third longer. The cluster also waits while"
+                            + " clients are still reconnecting.",
                     "pharos.registry.away-grace");
     public static final SettingKey<Duration> UNCONFIRMED_MAX =
             SERVICES.equal(

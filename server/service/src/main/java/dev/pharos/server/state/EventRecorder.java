@@ -239,11 +239,10 @@ final class EventRecorder {
      */
     private static Optional<EventReason> endOfProtection(Release release) {
         return switch (release.verdict()) {
-            case PORT_REFUSES -> Optional.of(Plain.PORT_REFUSED);
             case TIME_OVER -> Optional.of(Plain.UNCONFIRMED_TOO_LONG);
             case DISMISSED -> Optional.of(Plain.REMOVED_BY_OPERATOR);
             case ENOUGH_CONFIRMED -> Optional.of(Plain.ENOUGH_CONFIRMED);
-            case LOST_ALONE, OBSOLETE, NOT_DUE, UNDECIDED, KEEP -> Optional.empty();
+            case DEAD, OBSOLETE, NOT_DUE, UNDECIDED, KEEP -> Optional.empty();
         };
     }
 
@@ -257,7 +256,7 @@ final class EventRecorder {
                     new EventReason.ConnectionEnded(release.client().value());
             case NODE_AWAY, NODE_UNREACHABLE ->
                     new EventReason.NodeOutOfReach(List.of(release.home()));
-            case NO_HEARTBEAT, CONNECTION_SILENT, RECONNECTING, MOVING, NODE_RESTARTED ->
+            case NO_HEARTBEAT, CONNECTION_SILENT, RECONNECTING, NODE_RESTARTED ->
                     Plain.CLIENT_NOT_BACK;
         };
     }
@@ -318,7 +317,7 @@ final class EventRecorder {
                                         "connection ended: " + connection;
                                 case EventReason.NodeOutOfReach(var nodes) ->
                                         "node out of reach: " + nodes;
-                                case Plain.PORT_REFUSED -> "unconfirmed, port refuses";
+
                                 case Plain.UNCONFIRMED_TOO_LONG -> "unconfirmed for too long";
                                 case Plain.REMOVED_BY_OPERATOR ->
                                         "unconfirmed, removed by an operator";

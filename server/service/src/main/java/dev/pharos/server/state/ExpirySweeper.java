@@ -1,18 +1,13 @@
 package dev.pharos.server.state;
 
-import dev.pharos.core.contact.Endpoint;
-import dev.pharos.core.contact.PortProbes;
-import dev.pharos.core.contact.PortState;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.ExpiryCheck;
-import dev.pharos.core.naming.GracePeriod;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.UnconfirmedInstance;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.naming.Prober;
-import dev.pharos.server.spi.naming.SilentConnections;
+import dev.pharos.server.spi.naming.ProviderConnections;
 import dev.pharos.server.spi.naming.UnconfirmedInstances;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +21,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the {@link ExpiryCheck}, and connects it to the clock, the sockets and the other nodes. */
+/**
+ * Runs the {@link ExpiryCheck}, and connects it to the clock, the connections and the other nodes.
+ */
 final class ExpirySweeper implements UnconfirmedInstances {
     private static final Logger LOG = LoggerFactory.getLogger(NamingStateMachine.class);
 
@@ -45,14 +42,13 @@ final class ExpirySweeper implements UnconfirmedInstances {
     private final SingleWriterQueue queue;
     private final NamingReplica replica;
     private final EventRecorder recorder;
-    private final SuspensionDetector suspensions;
-    private boolean isGraceProlonged;
+    private final LastPause pause;
+
     private long lastCheckMillis;
-    private final AtomicBoolean isAwaitingPeerWrites = new AtomicBoolean();
+
     private final AtomicBoolean isHurrying = new AtomicBoolean();
     private volatile boolean isStarted;
-    private volatile Optional<InstanceProber> prober = Optional.empty();
-    private volatile Optional<SilentConnections> connections = Optional.empty();
+
     private volatile List<UnconfirmedInstance> unconfirmed = List.of();
 
     ExpirySweeper(
@@ -68,7 +64,7 @@ final class ExpirySweeper implements UnconfirmedInstances {
         this.queue = queue;
         this.replica = replica;
         this.recorder = recorder;
-        this.suspensions = new SuspensionDetector(settings.sweepInterval());
+        this.pause = new LastPause(runtime);
     }
 
     /**
@@ -77,15 +73,10 @@ final class ExpirySweeper implements UnconfirmedInstances {
      */
     void start() {
         long now = runtime.steadyMillis();
-        var _ = queue.postVoid(() -> restartTimeouts(now));
-        var _ = suspensions.tick(now);
+        var _ = queue.postVoid(() -> state.expiry().startListening(now));
+        var _ = pause.update(now);
         isStarted = true;
         runtime.every(settings.sweepInterval(), queue.loop(), this::sweep);
-    }
-
-    void observe(Prober ports, SilentConnections clients) {
-        prober = Optional.of(new InstanceProber(ports));
-        connections = Optional.of(clients);
     }
 
     @Override
@@ -112,17 +103,11 @@ final class ExpirySweeper implements UnconfirmedInstances {
                     () -> {
                         isHurrying.set(false);
                         long now = runtime.steadyMillis();
-                        if (!suspensions.isResuming(now)) {
+                        if (!pause.isResuming(now)) {
                             var _ = check(now);
                         }
                     });
         }
-    }
-
-    /** Restarts the heartbeat timeouts of all clients. */
-    private void restartTimeouts(long nowMillis) {
-        state.ephemeral().restartTimeouts(nowMillis);
-        state.ephemeral().keepRestored(new GracePeriod(nowMillis, settings.grace().toMillis()));
     }
 
     /**
@@ -131,17 +116,17 @@ final class ExpirySweeper implements UnconfirmedInstances {
      */
     private void sweep() {
         long now = runtime.steadyMillis();
-        OptionalLong stoodStill = suspensions.tick(now);
+        OptionalLong stoodStill = pause.update(now);
         if (stoodStill.isPresent()) {
             LOG.warn(
                     "this node was paused for {} ms and could not receive heartbeats, so it"
                             + " restarts all heartbeat timeouts",
                     stoodStill.getAsLong());
         }
-        if (suspensions.isResuming(now)) {
+        if (pause.isResuming(now)) {
             // For a few seconds after a pause, the node may ignore heartbeats, because they can be
             // old. Keep restarting the timeouts during that time, so that no live client expires.
-            var _ = queue.postVoid(() -> restartTimeouts(now));
+            var _ = queue.postVoid(() -> state.expiry().startListening(now));
         } else {
             var _ = check(now).thenAccept(_ -> report(now));
         }
@@ -161,6 +146,7 @@ final class ExpirySweeper implements UnconfirmedInstances {
         long startMillis = runtime.steadyMillis();
         if (state.isSweepComplete()) {
             markSilentConnections(nowMillis);
+            state.expiry().witnesses().acceptOwn(replica.witnesses(state.expiry().rollCall()));
         }
         replica.apply(new EphemeralCommand.Sweep(nowMillis));
         if (state.isSweepComplete()) {
@@ -172,8 +158,8 @@ final class ExpirySweeper implements UnconfirmedInstances {
 
     private void markSilentConnections(long nowMillis) {
         Map<ClientId, Long> silentSince = new TreeMap<>();
-        connections
-                .map(SilentConnections::findSilent)
+        replica.connections()
+                .map(ProviderConnections::findSilent)
                 .orElse(Map.of())
                 .forEach((client, time) -> silentSince.put(client, nowMillis - time.toMillis()));
         state.ephemeral().updateSilentConnections(silentSince, nowMillis);
@@ -182,49 +168,16 @@ final class ExpirySweeper implements UnconfirmedInstances {
     private void finishCheck(long nowMillis) {
         unconfirmed = state.expiry().unconfirmed(nowMillis);
         recorder.recordUnconfirmed(unconfirmed);
-        state.expiry().probes().takeDue(nowMillis).forEach(this::probe);
+
         List<ClientId> replaced = state.ephemeral().drainReplacedConnections();
         if (!replaced.isEmpty()) {
-            connections.ifPresent(open -> open.closeReplaced(replaced));
+            replica.connections().ifPresent(open -> open.closeReplaced(replaced));
         }
-        logProlongedGrace(nowMillis);
-        if (state.expiry().needsPeerWrites() && isAwaitingPeerWrites.compareAndSet(false, true)) {
-            awaitPeerWrites(nowMillis);
-        }
-    }
-
-    /** Waits for the peers' latest writes, which show which of their connections have broken. */
-    private void awaitPeerWrites(long nowMillis) {
-        var _ =
-                replica.awaitPeerWrites()
-                        .thenCompose(
-                                _ ->
-                                        queue.postVoid(
-                                                () -> state.expiry().recordPeerWrites(nowMillis)))
-                        .whenComplete((_, _) -> isAwaitingPeerWrites.set(false));
-    }
-
-    private void probe(Endpoint at) {
-        PortProbes probes = state.expiry().probes();
-        var _ =
-                prober.map(ports -> ports.probe(at))
-                        .orElse(CompletableFuture.completedStage(PortState.UNKNOWN))
-                        .thenCompose(result -> queue.postVoid(() -> probes.record(at, result)));
+        replica.callRoll(state.expiry().rollCall());
     }
 
     private void report(long nowMillis) {
         var _ = queue.postVoid(() -> replica.reportSilence(state.expiry().reports(nowMillis)));
-    }
-
-    private void logProlongedGrace(long nowMillis) {
-        boolean wasProlonged = isGraceProlonged;
-        isGraceProlonged = state.ephemeral().isRestartGraceProlonged(nowMillis);
-        if (isGraceProlonged && !wasProlonged) {
-            LOG.info(
-                    "this node has restarted, and its clients are still reconnecting. The instances"
-                            + " of these clients are kept for longer than usual, even if some of"
-                            + " them are dead");
-        }
     }
 
     /**
@@ -232,10 +185,10 @@ final class ExpirySweeper implements UnconfirmedInstances {
      * have been sent long ago, by a client that has since stopped.
      */
     boolean isResuming() {
-        return suspensions.isResuming(runtime.steadyMillis());
+        return pause.isResuming(runtime.steadyMillis());
     }
 
     long maxDelayMillis() {
-        return suspensions.maxDelayMillis(runtime.steadyMillis());
+        return pause.maxDelayMillis(runtime.steadyMillis());
     }
 }

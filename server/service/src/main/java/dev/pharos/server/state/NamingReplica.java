@@ -1,6 +1,10 @@
 package dev.pharos.server.state;
 
 import dev.pharos.core.command.Outcome;
+import dev.pharos.core.contact.Loss;
+import dev.pharos.core.contact.RollCall;
+import dev.pharos.core.contact.Witness;
+import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
@@ -21,6 +25,8 @@ import dev.pharos.core.replication.WriteId;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.naming.EphemeralReplica;
 import dev.pharos.server.spi.naming.EphemeralState;
+import dev.pharos.server.spi.naming.ProviderConnections;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +37,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * This node's replica of the ephemeral instances. It applies the writes of other nodes, and passes
@@ -47,7 +54,6 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     private final NamingState state;
     private final SingleWriterQueue queue;
     private final ServicePublisher publisher;
-    private volatile long lastReturnMillis;
 
     /**
      * Adding this offset to the monotonic clock gives the timestamp for instance lists (Nacos'
@@ -60,8 +66,8 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     private volatile Consumer<List<Delta>> writeListener = _ -> {};
 
     private volatile Consumer<List<SilentClient>> silenceListener = _ -> {};
-    private volatile Supplier<CompletionStage<Void>> writeBarrier =
-            () -> CompletableFuture.completedStage(null);
+    private volatile Consumer<RollCall> rollCallListener = _ -> {};
+    private volatile Optional<ProviderConnections> connections = Optional.empty();
     private Optional<LiveNodes> lastLiveNodes = Optional.empty();
 
     private final ReplicatedNamingState replicated;
@@ -87,7 +93,7 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
         this.queue = queue;
         this.publisher = publisher;
         this.replicated = new ReplicatedNamingState(state);
-        this.lastReturnMillis = state.ephemeral().lastReturnMillis();
+
         this.refOffsetMillis = new AtomicLong(runtime.millis() - runtime.steadyMillis());
     }
 
@@ -105,7 +111,7 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
      * node's writes to the listeners. Call this only from the thread that runs the queue's tasks.
      */
     void publishBatch() {
-        lastReturnMillis = state.ephemeral().lastReturnMillis();
+
         boolean hasChanges = publisher.endBatch();
         List<Delta> written = replicated.drain();
         // Saving comes first, because it is the slowest step.
@@ -146,22 +152,15 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
      *     another node remembers a higher boot number for this node, the number is raised later.
      */
     public void joinCluster(NodeIncarnation incarnation) {
-        long graceMillis = settings.grace().toMillis();
+
         var _ =
                 queue.deliverVoid(
-                        () ->
-                                replicated.joinCluster(
-                                        incarnation, runtime.steadyMillis(), graceMillis));
+                        () -> replicated.joinCluster(incarnation, runtime.steadyMillis()));
     }
 
     @Override
     public long refMillis() {
         return runtime.steadyMillis() + refOffsetMillis.get();
-    }
-
-    @Override
-    public long lastReturnMillis() {
-        return lastReturnMillis;
     }
 
     @Override
@@ -179,8 +178,7 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
         return queue.postVoid(
                 () -> {
                     raiseRefMillis(ephemeralSnapshot.refMillis());
-                    replicated.restore(
-                            ephemeralSnapshot, runtime.steadyMillis(), settings.grace().toMillis());
+                    replicated.restore(ephemeralSnapshot, runtime.steadyMillis());
                 });
     }
 
@@ -319,14 +317,59 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     }
 
     @Override
-    public void setWriteBarrier(Supplier<CompletionStage<Void>> barrier) {
-        this.writeBarrier = barrier;
-        long now = runtime.steadyMillis();
-        var _ = queue.postVoid(() -> state.expiry().recordPeerWrites(now));
+    public void onRollCall(Consumer<RollCall> listener) {
+        this.rollCallListener = listener;
     }
 
-    CompletionStage<Void> awaitPeerWrites() {
-        return writeBarrier.get();
+    @Override
+    public CompletionStage<List<Witness>> answer(RollCall call) {
+        return queue.post(() -> witnesses(call));
+    }
+
+    @Override
+    public void acceptWitnesses(NodeId peer, List<Witness> witnesses) {
+        var _ = queue.postVoid(() -> state.expiry().witnesses().accept(peer, witnesses));
+    }
+
+    @Override
+    public void setHasOlderPeer(boolean isOlder) {
+        var _ = queue.postVoid(() -> state.expiry().witnesses().setHasOlderPeer(isOlder));
+    }
+
+    void observe(ProviderConnections open) {
+        connections = Optional.of(open);
+    }
+
+    Optional<ProviderConnections> connections() {
+        return connections;
+    }
+
+    /**
+     * Answers a roll call, and pings the witnesses that have a connection. Their answers count for
+     * the next roll call. Call this only from a task of the queue.
+     */
+    List<Witness> witnesses(RollCall call) {
+        if (call.isEmpty()) {
+            return List.of();
+        }
+        long nowMillis = runtime.steadyMillis();
+        List<Witness> all = state.expiry().witnesses().answer(call, nowMillis);
+        Set<ClientId> clients = all.stream().map(Witness::client).collect(Collectors.toSet());
+        Map<ClientId, Duration> ages = connections.map(open -> open.ping(clients)).orElse(Map.of());
+        return all.stream()
+                .map(
+                        one ->
+                                Optional.ofNullable(ages.get(one.client()))
+                                        .map(age -> one.heardAt(nowMillis - age.toMillis()))
+                                        .orElse(one))
+                .filter(one -> one.heardMillis() != Loss.NEVER)
+                .toList();
+    }
+
+    void callRoll(RollCall call) {
+        if (!call.isEmpty()) {
+            rollCallListener.accept(call);
+        }
     }
 
     void reportSilence(List<SilentClient> clients) {

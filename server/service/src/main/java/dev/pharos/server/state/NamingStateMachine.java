@@ -23,8 +23,7 @@ import dev.pharos.server.spi.naming.AddressFilter;
 import dev.pharos.server.spi.naming.InstanceEvent;
 import dev.pharos.server.spi.naming.InstanceRecords;
 import dev.pharos.server.spi.naming.LastChecks;
-import dev.pharos.server.spi.naming.Prober;
-import dev.pharos.server.spi.naming.SilentConnections;
+import dev.pharos.server.spi.naming.ProviderConnections;
 import dev.pharos.server.spi.naming.UnconfirmedInstances;
 import java.util.Collection;
 import java.util.List;
@@ -81,7 +80,8 @@ public final class NamingStateMachine implements InstanceRecords {
                 new NamingState(
                         settings.emptyServiceExpiry().toMillis(),
                         settings.removesExpired(),
-                        new RetentionRule(settings.unconfirmedMax().toMillis()));
+                        new RetentionRule(
+                                settings.unconfirmedMax().toMillis(), settings.grace().toMillis()));
         this.recorder =
                 new EventRecorder(
                         runtime,
@@ -106,12 +106,9 @@ public final class NamingStateMachine implements InstanceRecords {
         sweeper.start();
     }
 
-    /**
-     * Gives the expiry check its view of the network: the ports of instances, and the connections
-     * of clients.
-     */
-    public void observe(Prober prober, SilentConnections connections) {
-        sweeper.observe(prober, connections);
+    /** Gives the expiry check access to the connections of providers. */
+    public void observe(ProviderConnections connections) {
+        replica.observe(connections);
     }
 
     public UnconfirmedInstances unconfirmed() {
@@ -166,14 +163,7 @@ public final class NamingStateMachine implements InstanceRecords {
      */
     private CompletionStage<Outcome> disconnect(
             EphemeralCommand.Disconnect gone, Optional<ServiceName> after) {
-        var part =
-                new EphemeralCommand.Disconnect(
-                        gone.client(),
-                        after,
-                        PART_MAX,
-                        gone.end(),
-                        gone.redoDelayMillis(),
-                        gone.atMillis());
+        var part = gone.step(after, PART_MAX);
         return queue.post(
                         () -> {
                             Optional<ServiceName> last = state.lastServiceOf(part);

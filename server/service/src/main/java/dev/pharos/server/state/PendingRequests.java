@@ -96,7 +96,8 @@ public final class PendingRequests {
     }
 
     private static Optional<ClientChange> changeOf(EphemeralCommand command) {
-        if (command instanceof EphemeralCommand.Register(var service, var client, var all, _, _)) {
+        if (command
+                instanceof EphemeralCommand.Register(var service, var client, var all, _, _, _)) {
             return Optional.of(new ClientChange(service, client, !all.isEmpty()));
         }
         return command instanceof EphemeralCommand.Deregister gone

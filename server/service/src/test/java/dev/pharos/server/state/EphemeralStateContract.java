@@ -15,7 +15,6 @@ import dev.pharos.core.replication.EphemeralSnapshot;
 import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.server.fixtures.StageAwait;
 import dev.pharos.server.spi.naming.EphemeralState;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -109,6 +108,9 @@ final class EphemeralStateContract {
         assertThat(next.ports(SERVICE)).containsExactly(80);
         runtime.leap(StateFixture.GRACE);
         sweep(next);
+        assertThat(next.ports(SERVICE)).as("unconfirmed").containsExactly(80);
+        runtime.leap(StateFixture.UNCONFIRMED_MAX);
+        sweep(next);
         assertThat(next.ports(SERVICE)).isEmpty();
     }
 
@@ -122,8 +124,8 @@ final class EphemeralStateContract {
         assertThat(next.ports(SERVICE)).as("no duplicate").containsExactly(80, 81);
         runtime.leap(StateFixture.GRACE.plusSeconds(5));
         sweep(next);
-        assertThat(next.ports(SERVICE)).as("the probe has no result yet").containsExactly(80, 81);
-        runtime.leap(Duration.ofSeconds(10));
+        assertThat(next.ports(SERVICE)).as("in the additional third").containsExactly(80, 81);
+        runtime.leap(StateFixture.GRACE.dividedBy(3));
         sweep(next);
         assertThat(next.ports(SERVICE)).containsExactly(81);
     }

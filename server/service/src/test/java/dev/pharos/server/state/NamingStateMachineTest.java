@@ -114,7 +114,7 @@ final class NamingStateMachineTest {
     void logsTheNodeOfReplicatedChanges() {
         stateMachine.replica().joinCluster(new NodeIncarnation(new NodeId("here"), 1));
         ReplicatedNamingState there = new ReplicatedNamingState(new NamingState(60_000, true));
-        there.joinCluster(new NodeIncarnation(new NodeId("there"), 1), 0, 30_000);
+        there.joinCluster(new NodeIncarnation(new NodeId("there"), 1), 0);
         ServiceName service = service("public", "g", "spread");
         ClientId client = ClientId.connection("c");
         List<Instance> one = List.of(Instance.at(service, "10.0.0.1", 80));
@@ -240,10 +240,10 @@ final class NamingStateMachineTest {
     @Test
     void startsTheGracePeriodAfterASlowStart() {
         register(ORDERS, "10.0.0.1");
-        Instance connected = Instance.at(ORDERS, "10.0.0.2", 80);
+        Instance connected = Instance.at(ORDERS, "10.0.0.1", 81);
+        ClientId local = ClientId.connection(ClientId.connectionId(1, "127.0.0.1", 1));
         stateMachine.submit(
-                new EphemeralCommand.Register(
-                        ORDERS, ClientId.connection("c"), List.of(connected), false, 0));
+                new EphemeralCommand.Register(ORDERS, local, List.of(connected), false, 0));
         NamingStateMachine next =
                 restored(stateMachine.replica().ephemeralSnapshot().toCompletableFuture().join());
         runtime.pass(Duration.ofSeconds(25));
@@ -253,7 +253,7 @@ final class NamingStateMachineTest {
         assertThat(view.instances()).hasSize(2).allMatch(Instance::healthy);
         runtime.pass(Duration.ofSeconds(15));
         assertThat(next.find(ORDERS).orElseThrow().value().instances()).hasSize(2);
-        runtime.pass(Duration.ofSeconds(3));
+        runtime.pass(Duration.ofSeconds(12));
         assertThat(next.find(ORDERS).orElseThrow().value().instances()).isEmpty();
     }
 

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 public record StateFixture(PushDispatcher dispatcher, StateMachines stateMachines) {
     public static final int MAILBOX_MAX = 512;
     public static final Duration GRACE = Duration.ofMinutes(5);
+    public static final Duration UNCONFIRMED_MAX = Duration.ofMinutes(5);
 
     public static StateFixture of(NodeRuntime runtime) {
         StateSettings settings =
@@ -37,7 +38,7 @@ public record StateFixture(PushDispatcher dispatcher, StateMachines stateMachine
                         Duration.ofSeconds(60),
                         true,
                         GRACE,
-                        Duration.ofMinutes(5));
+                        UNCONFIRMED_MAX);
         PushDispatcher dispatcher =
                 new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
         ConfigStateMachine configs =

@@ -49,6 +49,7 @@ final class ClientActivity {
     private OptionalLong longGapEndNanos = OptionalLong.empty();
 
     private boolean wasHealthCheck;
+
     private long interruptedNanos;
     private long goodbyeNanos;
     private long healthCheckNanos;

@@ -59,9 +59,12 @@ public final class GrpcConnection implements ClientConnection {
     private volatile Phase phase = Phase.OPENED;
     private volatile Setup setup = Setup.NONE;
     private final ClientActivity activity;
+    private final Pings pings = new Pings();
 
     /** How the connection has ended, if this node has closed it. */
     private @Nullable ConnectionEnd closedAs;
+
+    private boolean hasFailed;
 
     private @Nullable SentBytesCounter sentBytesCounter;
 
@@ -151,6 +154,13 @@ public final class GrpcConnection implements ClientConnection {
     }
 
     /**
+     * Returns whether the other end has closed the connection, without a reset. See {@link #end}.
+     */
+    public boolean isClosedByPeer() {
+        return closedAs == null && !hasFailed;
+    }
+
+    /**
      * Returns for how long the client has been silent, or empty if that silence is normal for the
      * client.
      */
@@ -159,6 +169,21 @@ public final class GrpcConnection implements ClientConnection {
         return activity.isUnusuallySilent(nowNanos)
                 ? Optional.of(Duration.ofNanos(nowNanos - activity.heardNanos()))
                 : Optional.empty();
+    }
+
+    /**
+     * Pings the client, and returns how long ago the last answered ping was sent. The result is
+     * empty if the client has never answered a ping.
+     */
+    public Optional<Duration> ping() {
+        long nowNanos = nanoTime();
+        if (pings.start(nowNanos)) {
+            onLoop(
+                    () ->
+                            Optional.ofNullable(channel.pipeline().get(Http2Transport.class))
+                                    .ifPresent(open -> open.ping(Pings.CONTENT)));
+        }
+        return pings.age(nowNanos);
     }
 
     /**
@@ -250,6 +275,15 @@ public final class GrpcConnection implements ClientConnection {
 
     void recordGoodbye() {
         activity.recordGoodbye(nanoTime());
+    }
+
+    /** Records that the socket has failed, for example because of a reset. */
+    void recordFailure() {
+        hasFailed = true;
+    }
+
+    void recordPingAnswer() {
+        pings.recordAnswer();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.grpc;
 
+import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.server.api.net.EventLoops;
@@ -245,11 +246,8 @@ public final class GrpcServer implements AutoCloseable {
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
         InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
         String id =
-                millis.getAsLong()
-                        + "_"
-                        + remote.getAddress().getHostAddress()
-                        + "_"
-                        + remote.getPort();
+                ClientId.connectionId(
+                        millis.getAsLong(), remote.getAddress().getHostAddress(), remote.getPort());
         GrpcConnection client = new GrpcConnection(id, remote, channel, context);
         if (!client.lasting().resize(GrpcConnection.BYTES)) {
             var _ = client.overloaded(client.lasting());

@@ -140,6 +140,7 @@ final class Http2Transport extends Http2ConnectionHandler {
             boolean isOutbound,
             Throwable cause,
             @Nullable Http2Exception protocolError) {
+        client.recordFailure();
         if (protocolError == null
                 && !(cause instanceof IOException || cause.getCause() instanceof IOException)) {
             LoggedReason.REQUEST_FAILED.error(client, cause);
@@ -190,7 +191,11 @@ final class Http2Transport extends Http2ConnectionHandler {
      */
     void announceShutdown() {
         sendGoAway(Integer.MAX_VALUE);
-        var _ = encoder().writePing(context(), false, 0, context().newPromise());
+        ping(0);
+    }
+
+    void ping(long content) {
+        var _ = encoder().writePing(context(), false, content, context().newPromise());
         flushSoon();
     }
 
@@ -306,7 +311,11 @@ final class Http2Transport extends Http2ConnectionHandler {
 
         @Override
         public void onPingAckRead(ChannelHandlerContext from, long data) {
-            hasSeenShutdown = true;
+            if (data == Pings.CONTENT) {
+                client.recordPingAnswer();
+            } else {
+                hasSeenShutdown = true;
+            }
         }
 
         @Override

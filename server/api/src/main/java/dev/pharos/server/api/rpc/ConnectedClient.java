@@ -1,11 +1,13 @@
 package dev.pharos.server.api.rpc;
 
 import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.contact.ReturnTime;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.CloseDetails;
 import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.api.grpc.GrpcConnection;
@@ -52,11 +54,6 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      * lose a notification that arrives while they are still fetching the previous change.
      */
     private static final Duration CONFIG_PAUSE = Duration.ofMillis(100);
-
-    /**
-     * The Python SDK 3.2 repeats its registrations at this interval, and not when it reconnects.
-     */
-    private static final Duration PYTHON_REDO_INTERVAL = Duration.ofSeconds(30);
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -157,11 +154,11 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         hasInstances = true;
     }
 
-    /**
-     * Returns how much later than other clients this client may register again after a reconnect.
-     */
-    Duration redoDelay() {
-        return connection.setup().isPythonSdk() ? PYTHON_REDO_INTERVAL : Duration.ZERO;
+    CloseDetails closeDetails() {
+        return new CloseDetails(
+                connection.isClosedByPeer(),
+                connection.setup().clientIp(),
+                connection.setup().isPythonSdk() ? ReturnTime.PYTHON_GRPC : ReturnTime.STANDARD);
     }
 
     @Override

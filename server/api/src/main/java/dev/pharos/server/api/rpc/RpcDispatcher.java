@@ -30,7 +30,7 @@ import dev.pharos.server.spi.client.PushCounter;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.log.NamedRefusals;
-import dev.pharos.server.spi.naming.SilentConnections;
+import dev.pharos.server.spi.naming.ProviderConnections;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /** Dispatches each gRPC request of a 2.x or 3.x client to the handler for its type. */
-public final class RpcDispatcher implements PayloadHandler, SilentConnections {
+public final class RpcDispatcher implements PayloadHandler, ProviderConnections {
     /** The value of the connection label {@code module} for a client of locks. */
     private static final String LOCK = "lock";
 
@@ -161,6 +161,18 @@ public final class RpcDispatcher implements PayloadHandler, SilentConnections {
                     }
                 });
         return silent;
+    }
+
+    @Override
+    public Map<ClientId, Duration> ping(Set<ClientId> connections) {
+        Map<ClientId, Duration> ages = new HashMap<>();
+        clients.forEach(
+                (connection, client) -> {
+                    if (connections.contains(client.id())) {
+                        connection.ping().ifPresent(age -> ages.put(client.id(), age));
+                    }
+                });
+        return ages;
     }
 
     @Override
@@ -307,7 +319,7 @@ public final class RpcDispatcher implements PayloadHandler, SilentConnections {
         if (client != null) {
             redirects.disconnected(client);
             locks.disconnect(client);
-            services.instances().disconnect(client.id(), connection.end(), client.redoDelay());
+            services.instances().disconnect(client.id(), connection.end(), client.closeDetails());
             services.subscriptions().removeChannel(client);
         }
     }

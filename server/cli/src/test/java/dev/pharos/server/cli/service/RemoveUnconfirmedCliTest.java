@@ -13,8 +13,6 @@ import dev.pharos.server.settings.Settings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the operator's commands after a proxy has dropped three living providers. */
 final class RemoveUnconfirmedCliTest {
-    private static final String BROKE = "the connections of several clients broke together";
+    private static final String BROKE = "connections of providers have broken";
 
     private final RunningNode node;
     private final List<AutoCloseable> opened = new ArrayList<>();
@@ -41,11 +39,11 @@ final class RemoveUnconfirmedCliTest {
 
     @Test
     void showsAndRemovesUnconfirmedInstances() throws IOException {
-        int returning = listen();
+
         try (TcpRelay proxy = new TcpRelay(node.assembly().grpcPort())) {
-            register(proxy.port(), "orders", listen());
-            register(proxy.port(), "carts", listen());
-            register(proxy.port(), "users", returning);
+            register(proxy.port(), "orders", "127.0.0.21");
+            register(proxy.port(), "carts", "127.0.0.22");
+            register(proxy.port(), "users", "127.0.0.23");
         }
         await().untilAsserted(
                         () ->
@@ -59,22 +57,23 @@ final class RemoveUnconfirmedCliTest {
                 .contains("\"healthy\":true")
                 .doesNotContainIgnoringCase("unconfirmed");
 
-        register(node.assembly().grpcPort(), "users", returning);
-        await().untilAsserted(
-                        () ->
-                                assertThat(run("history", "users"))
-                                        .containsPattern(
-                                                " confirmed .* the contact with its"
-                                                        + " client is back"));
-
         assertThat(run("remove-unconfirmed", "")).startsWith("2 ");
         assertThat(run("remove-unconfirmed", "--namespace", "dev"))
                 .startsWith("2 ")
                 .contains("need a SERVICE");
         assertThat(run("remove-unconfirmed", "orders"))
                 .isEqualTo("0 removed 1 unconfirmed instance");
-        assertThat(run("remove-unconfirmed", "--json"))
+        assertThat(run("remove-unconfirmed", "carts", "--json"))
                 .isEqualTo("0 {\"removed\":1,\"silentNodes\":[],\"olderNodes\":[]}");
+
+        register(node.assembly().grpcPort(), "users", "127.0.0.23");
+        await().untilAsserted(
+                        () ->
+                                assertThat(run("history", "users"))
+                                        .containsPattern(
+                                                " confirmed .* the contact with its"
+                                                        + " client is back"));
+        assertThat(run("remove-unconfirmed")).isEqualTo("0 removed 0 unconfirmed instances");
 
         await().until(
                         () -> get("/actuator/health"),
@@ -83,25 +82,18 @@ final class RemoveUnconfirmedCliTest {
                 .containsPattern(" removed .* an operator has removed")
                 .containsPattern(" unconfirmed .* " + BROKE)
                 .doesNotContain(" confirmed ");
-        assertThat(run("show", "users")).contains(":" + returning).doesNotContain("UNCONFIRMED");
+        assertThat(run("show", "users")).contains("127.0.0.23").doesNotContain("UNCONFIRMED");
     }
 
-    /** Opens the port of a living provider. */
-    private int listen() throws IOException {
-        ServerSocket socket = new ServerSocket(0, 100, InetAddress.ofLiteral("127.0.0.1"));
-        opened.add(socket);
-        return socket.getLocalPort();
-    }
-
-    private void register(int grpcPort, String service, int port) {
+    private void register(int grpcPort, String service, String ip) {
         RpcProbe client = RpcProbe.to(grpcPort);
         opened.add(client);
         client.setUp("{\"labels\": {\"module\": \"naming\"}}");
         String request =
                 """
    {"type": "registerInstance", "groupName": "DEFAULT_GROUP", "serviceName": "%s",
-    "instance": {"ip": "127.0.0.1", "port": %d}}"""
-                        .formatted(service, port);
+    "instance": {"ip": "%s", "port": 80}}"""
+                        .formatted(service, ip);
         assertThat(RpcProbe.json(client.ask("InstanceRequest", request)))
                 .contains("\"resultCode\":200");
     }

@@ -1,7 +1,6 @@
 package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.command.FeatureLevel;
-import dev.pharos.core.contact.Partition;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
@@ -328,8 +327,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
 
     /** Returns whether a majority of the nodes does not answer, but may still be running. */
     boolean isCutOff() {
-        return !isSteady()
-                && connections.partition(view().recent().nodes().size()) == Partition.CUT_OFF;
+        return !isSteady() && connections.isCutOff(view().recent().nodes().size());
     }
 
     /** Returns whether every node in this node's view is a voter. */

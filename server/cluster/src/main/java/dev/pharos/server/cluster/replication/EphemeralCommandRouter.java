@@ -63,7 +63,7 @@ record EphemeralCommandRouter(
                             .orElseGet(() -> local.append(deregister));
             case Renew renew -> {
                 if (otherOwner.apply(renew.client()).isPresent()) {
-                    heartbeats.add(new RegistrationKey(renew.service(), renew.client()));
+                    heartbeats.add(renew);
                 }
                 yield local.append(renew);
             }

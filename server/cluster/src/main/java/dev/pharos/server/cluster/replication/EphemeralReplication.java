@@ -10,7 +10,6 @@ import dev.pharos.core.naming.SilentClient;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.Digest;
 import dev.pharos.core.replication.LiveNodes;
-import dev.pharos.core.replication.RegistrationKey;
 import dev.pharos.core.replication.RendezvousHash;
 import dev.pharos.core.replication.ReplicatedNamingState.AppliedCommand;
 import dev.pharos.core.replication.VersionVector;
@@ -77,6 +76,7 @@ public final class EphemeralReplication implements AutoCloseable {
     private final ForwardedHeartbeats heartbeats;
     private final WriteBroadcaster broadcaster;
     private final ReplicationPeers peers;
+    private final RollCalls rollCalls;
     private final long startMillis;
     private final NodeId self;
     private LiveNodes liveNodes;
@@ -129,6 +129,7 @@ public final class EphemeralReplication implements AutoCloseable {
         this.broadcaster = new WriteBroadcaster(network, state::refMillis, loop);
         this.heartbeats =
                 new ForwardedHeartbeats(runtime, network, loop, key -> living.of(key.client()));
+        this.rollCalls = new RollCalls(runtime, dependencies, loop);
         this.startMillis = runtime.steadyMillis();
         this.peers = new ReplicationPeers(runtime, settings, network, self);
     }
@@ -180,10 +181,7 @@ public final class EphemeralReplication implements AutoCloseable {
     private CompletionStage<Void> begin() {
         state.onWrites(broadcaster::add);
         state.onSilence(clients -> loop.execute(() -> reportSilence(clients)));
-        var barrier =
-                new WriteBarrier(
-                        runtime, state, loop, peers::ids, network::reaches, this::exchangeReports);
-        state.setWriteBarrier(barrier::await);
+        state.onRollCall(call -> loop.execute(() -> rollCalls.ask(peers.ids(), call)));
         network.handle(Topic.REPLICATION, this::receive);
         network.addListener((node, reached) -> loop.execute(() -> reach(node, reached)));
         loop.execute(
@@ -320,7 +318,7 @@ public final class EphemeralReplication implements AutoCloseable {
      * has changed.
      */
     private void updateLiveNodes() {
-        peers.all().forEach(peer -> peer.noteReturn(state.lastReturnMillis()));
+
         LiveNodes now = peers.liveNodes(view.recent());
         broadcaster.to(peers.ids());
         if (now.equals(liveNodes) && !isLivenessPending) {
@@ -357,27 +355,27 @@ public final class EphemeralReplication implements AutoCloseable {
         if (network.reaches(peer.id)) {
             peer.comparing++;
             var _ =
-                    exchangeReports(peer.id, COMPARE_INTERVAL)
+                    exchangeReports(peer.id)
                             .thenCompose(theirs -> compareWith(peer, theirs))
                             .whenComplete((_, failure) -> comparisonEnded(peer, failure));
         }
     }
 
     /** Sends this node's report to a peer, and returns the peer's report. */
-    private CompletionStage<Report> exchangeReports(NodeId peer, Duration timeout) {
+    private CompletionStage<Report> exchangeReports(NodeId peer) {
         // Send the report on the event loop that also sends this node's writes, so that the report
         // cannot overtake them. If the report arrived first, the peer would think that the writes
         // were lost.
         return report(peer)
-                .thenComposeAsync(mine -> send(peer, mine, timeout), loop)
+                .thenComposeAsync(mine -> send(peer, mine), loop)
                 .thenApplyAsync(
                         answer -> ReplicationMessages.REPORT.decode(ByteBuffer.wrap(answer)),
                         receiving);
     }
 
-    private CompletionStage<byte[]> send(NodeId peer, Report mine, Duration timeout) {
+    private CompletionStage<byte[]> send(NodeId peer, Report mine) {
         byte[] message = Kind.REPORT.message(ReplicationMessages.REPORT, mine);
-        return network.request(peer, Topic.REPLICATION, message, timeout);
+        return network.request(peer, Topic.REPLICATION, message, COMPARE_INTERVAL);
     }
 
     private CompletionStage<Void> compareWith(ReplicationPeer peer, Report theirs) {
@@ -473,8 +471,7 @@ public final class EphemeralReplication implements AutoCloseable {
                         .thenApply(all -> received(from, all));
             }
             case RENEWALS -> {
-                for (RegistrationKey key : ReplicationMessages.KEYS.read(in)) {
-                    Renew renew = new Renew(key.service(), key.client(), runtime.steadyMillis());
+                for (Renew renew : ReplicationMessages.renewals(in, runtime.steadyMillis())) {
                     var _ = local.append(renew);
                 }
                 yield CompletableFuture.completedStage(new byte[0]);
@@ -483,6 +480,7 @@ public final class EphemeralReplication implements AutoCloseable {
                 state.acceptSilence(SilenceReports.format(runtime.steadyMillis()).read(in));
                 yield CompletableFuture.completedStage(new byte[0]);
             }
+            case ROLL_CALL -> rollCalls.answer(in);
             case REPORT -> answerReport(from, ReplicationMessages.REPORT.read(in));
             case STATE_PIECE ->
                     transfer.serve(from, ReplicationMessages.PIECE_REQUEST.read(in))

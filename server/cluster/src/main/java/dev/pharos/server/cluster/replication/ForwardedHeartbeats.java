@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.replication;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.naming.EphemeralCommand.Renew;
 import dev.pharos.core.naming.HeartbeatPolicy;
 import dev.pharos.core.replication.RegistrationKey;
 import dev.pharos.server.cluster.replication.ReplicationMessages.Kind;
@@ -41,8 +42,8 @@ final class ForwardedHeartbeats {
     private final Executor loop;
     private final Function<RegistrationKey, NodeId> owner;
 
-    /** The time of the latest queued heartbeat of each registration. */
-    private final Map<RegistrationKey, Long> waiting = new ConcurrentHashMap<>();
+    /** The latest queued heartbeat of each registration. */
+    private final Map<RegistrationKey, Renew> waiting = new ConcurrentHashMap<>();
 
     private final AtomicBoolean planned = new AtomicBoolean();
 
@@ -59,9 +60,9 @@ final class ForwardedHeartbeats {
     }
 
     /** Queues a heartbeat. Thread-safe. */
-    void add(RegistrationKey key) {
+    void add(Renew heartbeat) {
         if (waiting.size() < WAITING_MAX) {
-            waiting.put(key, runtime.steadyMillis());
+            waiting.put(new RegistrationKey(heartbeat.service(), heartbeat.client()), heartbeat);
         }
         if (!planned.get() && planned.compareAndSet(false, true)) {
             runtime.after(INTERVAL, loop, this::sendQueued);
@@ -72,23 +73,25 @@ final class ForwardedHeartbeats {
     private void sendQueued() {
         planned.set(false);
         long nowMillis = runtime.steadyMillis();
-        Map<NodeId, List<RegistrationKey>> each = new TreeMap<>();
+        Map<NodeId, List<Renew>> each = new TreeMap<>();
         for (RegistrationKey key : waiting.keySet().stream().sorted().toList()) {
-            Long queuedMillis = waiting.remove(key);
-            if (queuedMillis != null
-                    && HeartbeatPolicy.DEFAULT.toleratesDelay(nowMillis - queuedMillis)) {
-                each.computeIfAbsent(owner.apply(key), _ -> new ArrayList<>()).add(key);
+            Renew queued = waiting.remove(key);
+            if (queued != null
+                    && HeartbeatPolicy.DEFAULT.toleratesDelay(nowMillis - queued.atMillis())) {
+                each.computeIfAbsent(owner.apply(key), _ -> new ArrayList<>()).add(queued);
             }
         }
         each.forEach(this::send);
     }
 
-    private void send(NodeId node, List<RegistrationKey> keys) {
-        for (int from = 0; from < keys.size(); from += BATCH_MAX) {
-            int end = Math.min(keys.size(), from + BATCH_MAX);
-            List<RegistrationKey> some = keys.subList(from, end);
+    private void send(NodeId node, List<Renew> heartbeats) {
+        for (int from = 0; from < heartbeats.size(); from += BATCH_MAX) {
+            int end = Math.min(heartbeats.size(), from + BATCH_MAX);
+            List<Renew> some = heartbeats.subList(from, end);
             network.send(
-                    node, Topic.REPLICATION, Kind.RENEWALS.message(ReplicationMessages.KEYS, some));
+                    node,
+                    Topic.REPLICATION,
+                    Kind.RENEWALS.message(out -> ReplicationMessages.renewals(out, some)));
         }
     }
 }

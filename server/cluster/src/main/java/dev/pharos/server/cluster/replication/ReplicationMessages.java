@@ -4,6 +4,7 @@ import dev.pharos.core.model.ClientId;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Register;
+import dev.pharos.core.naming.EphemeralCommand.Renew;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.Digest;
 import dev.pharos.core.replication.NodeIncarnation;
@@ -16,6 +17,7 @@ import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.codec.NamingFields;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -49,7 +51,8 @@ final class ReplicationMessages {
         WRITES(1),
         /**
          * A one-way message that lists the registrations for which the sender has received a
-         * heartbeat.
+         * heartbeat. The paths of the heartbeats follow the list. Nodes below feature level 7
+         * ignore the paths, and send none.
          */
         RENEWALS(2),
         /**
@@ -66,7 +69,10 @@ final class ReplicationMessages {
         /**
          * A one-way message that lists the silent clients of the sender. It needs feature level 6.
          */
-        SILENT_CLIENTS(6);
+        SILENT_CLIENTS(6),
+
+        /** A request for the providers that are in contact. It needs feature level 7. */
+        ROLL_CALL(7);
 
         private final int number;
 
@@ -149,6 +155,7 @@ final class ReplicationMessages {
         out.text(register.client().value());
         out.each(register.instances(), NamingFields::instance);
         out.flag(register.sendsHeartbeats());
+        out.text(register.path()); // Nodes below feature level 7 ignore it, and do not send it.
     }
 
     static void deregister(ByteWriter out, Deregister deregister) {
@@ -156,6 +163,24 @@ final class ReplicationMessages {
         NamingFields.name(out, deregister.service());
         out.text(deregister.client().value());
         out.each(deregister.earlierAddresses(), NamingFields::address);
+    }
+
+    static void renewals(ByteWriter out, List<Renew> all) {
+        KEYS.write(
+                out,
+                all.stream().map(one -> new RegistrationKey(one.service(), one.client())).toList());
+        all.forEach(one -> out.text(one.path()));
+    }
+
+    /** Decodes heartbeats. The receiver passes its own current time as {@code atMillis}. */
+    static List<Renew> renewals(ByteReader in, long atMillis) {
+        List<Renew> all = new ArrayList<>();
+        for (RegistrationKey key : KEYS.read(in)) {
+            all.add(
+                    new Renew(
+                            key.service(), key.client(), in.hasMore() ? in.text() : "", atMillis));
+        }
+        return all;
     }
 
     /**
@@ -171,6 +196,7 @@ final class ReplicationMessages {
                             new ClientId(in.text()),
                             in.each(NamingFields::instance),
                             in.flag(),
+                            in.hasMore() ? in.text() : "",
                             atMillis);
             case DEREGISTER ->
                     new Deregister(

@@ -1,22 +1,18 @@
 package dev.pharos.server.cluster.replication;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.naming.GracePeriod;
 import dev.pharos.core.replication.Digest;
 import dev.pharos.core.replication.LiveNodes.Presence;
 import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.core.replication.VersionVector;
 import java.time.Duration;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The state of the replication with one other node. All times are milliseconds of the monotonic
  * clock. Not thread-safe.
  */
 final class ReplicationPeer {
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicationPeer.class);
 
     /**
      * If this many comparisons in a row find a difference, this node requests all instances of the
@@ -37,10 +33,6 @@ final class ReplicationPeer {
     /** The time when another node last received a message from the peer. */
     private long heardElsewhereMillis;
 
-    /** The time of the last client reconnect that {@link #noteReturn} has recorded. */
-    private long lastReturnMillis = GracePeriod.NEVER;
-
-    private boolean isGraceProlonged;
     private boolean isConnected;
     private long boot;
     private boolean reachesThis;
@@ -103,17 +95,6 @@ final class ReplicationPeer {
     /** Returns whether the instances of clients that are connected to the peer are visible. */
     boolean isShown() {
         return presence.isShown();
-    }
-
-    /**
-     * Records that some client has reconnected after losing its node. More clients may follow, so
-     * if this peer is unreachable, its instances stay visible a little longer. Does nothing if they
-     * are already hidden.
-     */
-    void noteReturn(long atMillis) {
-        if (isShown()) {
-            lastReturnMillis = atMillis;
-        }
     }
 
     /**
@@ -189,23 +170,9 @@ final class ReplicationPeer {
         } else if (missing > LOST_AFTER_MILLIS) {
             presence = Presence.LOST;
         } else {
-            GracePeriod grace = new GracePeriod(nowMillis - missing, settings.grace().toMillis());
-            presence =
-                    nowMillis > grace.endMillis(lastReturnMillis) ? Presence.HIDDEN : Presence.AWAY;
-            logProlongedGrace(presence == Presence.AWAY && missing > grace.lengthMillis());
+            presence = missing > settings.grace().toMillis() ? Presence.HIDDEN : Presence.AWAY;
         }
         return presence;
-    }
-
-    private void logProlongedGrace(boolean isProlonged) {
-        if (isProlonged && !isGraceProlonged) {
-            LOG.info(
-                    "node={} is unreachable, and its clients are still reconnecting to other nodes."
-                            + " The instances of these clients are kept for longer than usual, even"
-                            + " if some of them are dead",
-                    id);
-        }
-        isGraceProlonged = isProlonged;
     }
 
     /**

@@ -158,10 +158,7 @@ final class ReplicationPeers {
                                         ReplicationPeer::incarnation,
                                         ReplicationPeer::heardMillis));
         return new LiveNodes(
-                seen,
-                owners(cluster, living, members),
-                complete,
-                network.partition(cluster.nodes().size()));
+                seen, owners(cluster, living, members), complete, network.silentPeers() > 0);
     }
 
     /**

@@ -127,7 +127,9 @@ final class PeerInstanceRecordsTest {
 
         @Override
         public List<UnconfirmedInstance> list() {
-            return List.of(new UnconfirmedInstance(ORDERS, ADDRESS, Reason.CLIENTS_SILENT, 0, 1));
+            return List.of(
+                    new UnconfirmedInstance(
+                            ORDERS, ADDRESS, Reason.CLIENTS_SILENT, 0, 1, Optional.empty()));
         }
 
         @Override

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Outcome;
+import dev.pharos.core.contact.RollCall;
+import dev.pharos.core.contact.Witness;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
@@ -34,14 +36,15 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +59,7 @@ final class EphemeralReplicationTest {
                     1, Optional.empty(), new VersionVector(), List.of(), List.of(), 0);
 
     private final ManualRuntime runtime = new ManualRuntime();
+    private final Map<NodeId, Integer> levels = new TreeMap<>();
     private final Half half = new Half();
     private final Link network = new Link();
 
@@ -89,27 +93,6 @@ final class EphemeralReplicationTest {
 
         assertThat(presence(B)).isEqualTo(Presence.PRESENT);
         assertThat(presence(C)).isEqualTo(Presence.LOST);
-    }
-
-    @Test
-    void keepsClientsOfAFailedNodeVisibleWhileOthersReturn() {
-        start();
-        network.reached.addAll(Set.of(B, C));
-        runtime.pass(Duration.ofMinutes(1));
-
-        network.reached.remove(C);
-        for (int i = 0; i < 12; i++) {
-            runtime.pass(Duration.ofSeconds(5));
-            half.lastReturnMillis = runtime.steadyMillis();
-        }
-        runtime.pass(Duration.ofSeconds(9));
-        assertThat(presence(C)).isEqualTo(Presence.AWAY);
-        runtime.pass(Duration.ofSeconds(2));
-        assertThat(presence(C)).isEqualTo(Presence.HIDDEN);
-
-        half.lastReturnMillis = runtime.steadyMillis();
-        runtime.pass(Duration.ofSeconds(2));
-        assertThat(presence(C)).as("after one more has returned").isEqualTo(Presence.HIDDEN);
     }
 
     /** The connection between two nodes may be broken while a third one reaches both. */
@@ -259,37 +242,28 @@ final class EphemeralReplicationTest {
     }
 
     @Test
-    void waitsForTheWritesOfAnOverloadedPeer() {
-        CompletableFuture<Void> passed = awaitOverloadedPeers();
-        runtime.pass(Duration.ofSeconds(2));
-        assertThat(passed).isNotDone();
+    void sendsNoRollCallToAnOlderPeer() {
+        levels.put(C, FeatureLevel.SILENCE_REPORTS.number());
+        callRoll();
 
-        network.isOverloaded = false;
-        runtime.pass(Duration.ofMillis(400));
-        assertThat(passed).isCompleted();
+        assertThat(network.rollCalls).containsExactly(B);
+        assertThat(half.hasOlderPeer).isTrue();
     }
 
     @Test
-    void stopsWaitingForWritesAfterFiveSeconds() {
-        CompletableFuture<Void> passed = awaitOverloadedPeers();
-        runtime.pass(Duration.ofMillis(5_200));
-        assertThat(passed).isCompleted();
+    void sendsNoFurtherRollCallToAPeerThatHasNotAnswered() {
+        callRoll();
+        half.rollCalls.accept(RollCall.NONE);
+
+        assertThat(network.rollCalls).containsExactly(B, C);
+        assertThat(half.hasOlderPeer).isFalse();
     }
 
-    @Test
-    void stopsWaitingForTheWritesOfAnUnreachablePeer() {
-        CompletableFuture<Void> passed = awaitOverloadedPeers();
-        network.reached.clear();
-        runtime.pass(Duration.ofMillis(200));
-        assertThat(passed).isCompleted();
-    }
-
-    private CompletableFuture<Void> awaitOverloadedPeers() {
+    private void callRoll() {
         start();
         network.reached.addAll(Set.of(B, C));
         runtime.pass(Duration.ofMinutes(1));
-        network.isOverloaded = true;
-        return half.barrier.get().toCompletableFuture();
+        half.rollCalls.accept(RollCall.NONE);
     }
 
     private Presence presence(NodeId node) {
@@ -313,7 +287,9 @@ final class EphemeralReplicationTest {
                                 half,
                                 network,
                                 () -> cluster,
-                                _ -> FeatureLevel.CURRENT.number()));
+                                peerId ->
+                                        levels.getOrDefault(
+                                                peerId, FeatureLevel.CURRENT.number())));
     }
 
     private static Node node(NodeId id) {
@@ -335,7 +311,7 @@ final class EphemeralReplicationTest {
         List<ReplicationMessages.HeardNode> heardNodes = List.of();
         MessageHandler handler;
         boolean givesState;
-        boolean isOverloaded;
+        final List<NodeId> rollCalls = new ArrayList<>();
         boolean reachesBack = true;
 
         @Override
@@ -362,8 +338,9 @@ final class EphemeralReplicationTest {
                                 ReplicationMessages.PIECE.encode(NOTHING))
                         : CompletableFuture.failedStage(new IllegalStateException("away"));
             }
-            if (isOverloaded) {
-                return CompletableFuture.failedStage(new FailureException("overloaded"));
+            if (kind == ReplicationMessages.Kind.ROLL_CALL) {
+                rollCalls.add(peer);
+                return new CompletableFuture<>();
             }
             asked.add(peer);
             ReplicationMessages.Report report =
@@ -382,15 +359,10 @@ final class EphemeralReplicationTest {
         final List<LiveNodes> refused = new ArrayList<>();
         final List<Set<NodeId>> settled = new ArrayList<>();
         Set<NodeId> connectionNodes = Set.of();
-        Supplier<CompletionStage<Void>> barrier;
+        Consumer<RollCall> rollCalls;
+        boolean hasOlderPeer;
         boolean busy;
         int merged;
-        long lastReturnMillis = Long.MIN_VALUE / 2;
-
-        @Override
-        public long lastReturnMillis() {
-            return lastReturnMillis;
-        }
 
         LiveNodes now() {
             return accepted.getLast();
@@ -434,8 +406,23 @@ final class EphemeralReplicationTest {
         public void onSilence(Consumer<List<SilentClient>> listener) {}
 
         @Override
-        public void setWriteBarrier(Supplier<CompletionStage<Void>> added) {
-            barrier = added;
+        public void onRollCall(Consumer<RollCall> listener) {
+            rollCalls = listener;
+        }
+
+        @Override
+        public CompletionStage<List<Witness>> answer(RollCall call) {
+            throw new AssertionError("not asked here");
+        }
+
+        @Override
+        public void acceptWitnesses(NodeId peer, List<Witness> witnesses) {
+            throw new AssertionError("not answered here");
+        }
+
+        @Override
+        public void setHasOlderPeer(boolean isOlder) {
+            hasOlderPeer = isOlder;
         }
 
         @Override

@@ -1,7 +1,10 @@
 package dev.pharos.server.cluster.replication;
 
+import dev.pharos.core.contact.RollCall;
+import dev.pharos.core.contact.Witness;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Register;
+import dev.pharos.core.naming.EphemeralCommand.Renew;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.Digest;
@@ -59,7 +62,9 @@ public final class ReplicationParsers {
         List<Function<ByteReader, ?>> readers =
                 List.of(
                         ReplicationFields.WRITES::read,
-                        ReplicationMessages.KEYS::read,
+                        in -> ReplicationMessages.renewals(in, 0),
+                        RollCalls.CALL::read,
+                        RollCalls.witnesses(0, 0)::read,
                         ReplicationMessages.REPORT::read,
                         ReplicationMessages.PIECE_REQUEST::read,
                         ReplicationMessages.PIECE::read,
@@ -71,7 +76,20 @@ public final class ReplicationParsers {
         List<Consumer<ByteWriter>> writers =
                 List.of(
                         out -> ReplicationFields.WRITES.write(out, WRITES),
-                        out -> ReplicationMessages.KEYS.write(out, List.of(key)),
+                        out ->
+                                ReplicationMessages.renewals(
+                                        out,
+                                        List.of(new Renew(key.service(), key.client(), "a", 0))),
+                        out ->
+                                RollCalls.CALL.write(
+                                        out, new RollCall(List.of(key.service()), List.of("a"))),
+                        out ->
+                                RollCalls.witnesses(0, 0)
+                                        .write(
+                                                out,
+                                                List.of(
+                                                        new Witness(
+                                                                key.client(), "a", 1, 2, true))),
                         out ->
                                 ReplicationMessages.REPORT.write(
                                         out,

@@ -31,7 +31,7 @@ import dev.pharos.server.spi.Readiness;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.LockFacts;
 import dev.pharos.server.spi.naming.Prober;
-import dev.pharos.server.spi.naming.SilentConnections;
+import dev.pharos.server.spi.naming.ProviderConnections;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.tls.TlsPort;
 import java.io.IOException;
@@ -183,7 +183,7 @@ public final class NodeAssembly implements AutoCloseable {
     }
 
     /** Starts the periodic jobs. In a cluster, most of them do their work only on the leader. */
-    private void startJobs(SilentConnections connections) {
+    private void startJobs(ProviderConnections connections) {
         NodeRuntime runtime = node.runtime();
         NodeServices services = node.services();
         NamingStateMachine naming = node.state().naming();
@@ -202,7 +202,7 @@ public final class NodeAssembly implements AutoCloseable {
                         counted,
                         leads,
                         node.findings());
-        naming.observe(counted, connections);
+        naming.observe(connections);
         naming.setLastChecks(checks);
         checks.start(() -> naming.settings().healthChecks());
         new OverrideJob(

@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
-import dev.pharos.core.contact.Partition;
+import dev.pharos.core.contact.ReturnTime;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.CloseDetails;
 import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.HealthCheckState;
@@ -49,17 +50,14 @@ import dev.pharos.server.spi.log.StateMemoryLimits;
 import dev.pharos.server.spi.naming.InstanceRecords;
 import dev.pharos.server.spi.naming.LastChecks;
 import dev.pharos.server.spi.naming.Prober;
-import dev.pharos.server.spi.naming.SilentConnections;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateSettings;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -76,8 +74,7 @@ final class ServiceHistoryTest {
     private static final String BY_OPERATOR =
             "request by (operator) from 127.0.0.9, application shop, client curl/8";
     private static final String BY_SCRIPT = "request from 127.0.0.8";
-    private static final String UNCONFIRMED =
-            "UNCONFIRMED the connections of several clients broke together";
+    private static final String UNCONFIRMED = "UNCONFIRMED connections of providers have broken";
     private static final Instance ONE = Instance.at(ORDERS, "127.0.1.1", 80);
     private static final ClientId CONNECTION = ClientId.connection("c1");
 
@@ -186,7 +183,8 @@ final class ServiceHistoryTest {
         ClientId client = ClientId.address(ONE.ip(), 80, true);
         done(
                 owner.state.submit(
-                        new EphemeralCommand.Renew(ORDERS, client, owner.runtime.steadyMillis())));
+                        new EphemeralCommand.Renew(
+                                ORDERS, client, "127.0.0.1", owner.runtime.steadyMillis())));
         assertThat(done(histories.contacts(OPERATOR, ORDERS, List.of(ONE))))
                 .containsExactly(
                         Map.entry(
@@ -260,7 +258,6 @@ final class ServiceHistoryTest {
 
     @Test
     void keepsWhatTheOthersKnowWhenANodeDies() {
-        running.forEach(node -> answerProbes(node, HealthCheckState.Result.REFUSED));
         done(c.instances.register(SCRIPT, ORDERS, CONNECTION, List.of(ONE)));
         done(c.instances.register(SCRIPT, ORDERS, persistent()));
         running.remove(c);
@@ -297,8 +294,10 @@ final class ServiceHistoryTest {
 
     @Test
     void saysThatAClientDidNotComeBackAfterItMoved() {
-        done(c.instances.register(SCRIPT, ORDERS, CONNECTION, List.of(ONE)));
-        c.instances.disconnect(CONNECTION, ConnectionEnd.MOVED);
+        ClientId direct = ClientId.connection(ClientId.connectionId(1, ONE.ip(), 1));
+        done(c.instances.register(SCRIPT, ORDERS, direct, List.of(ONE)));
+        c.instances.disconnect(
+                direct, ConnectionEnd.MOVED, new CloseDetails(true, "", ReturnTime.STANDARD));
         pass(60);
 
         assertThat(reasons())
@@ -453,35 +452,6 @@ final class ServiceHistoryTest {
                         UNCONFIRMED, "REMOVED an operator has removed the unconfirmed instances");
     }
 
-    @Test
-    void saysThatThePortOfAnUnconfirmedInstanceRefuses() {
-        answerProbes(b, HealthCheckState.Result.ALIVE);
-        breakThreeConnections();
-        answerProbes(b, HealthCheckState.Result.REFUSED);
-        pass(60);
-
-        assertThat(laterEventsOfPort(1))
-                .containsExactly(
-                        UNCONFIRMED,
-                        "REMOVED the contact with its client was lost,"
-                                + " and its port refuses connections");
-    }
-
-    private static void answerProbes(Node node, HealthCheckState.Result result) {
-        var outcome = new Prober.Outcome(result, 0);
-        node.state.observe(
-                (_, _, _, _) -> CompletableFuture.completedStage(outcome),
-                new SilentConnections() {
-                    @Override
-                    public Map<ClientId, Duration> findSilent() {
-                        return Map.of();
-                    }
-
-                    @Override
-                    public void closeReplaced(Collection<ClientId> clients) {}
-                });
-    }
-
     private void breakThreeConnections() {
         List.of(connect("first", 1), connect("first", 2), connect("first", 3))
                 .forEach(client -> b.instances.disconnect(client, ConnectionEnd.BROKEN));
@@ -530,8 +500,7 @@ final class ServiceHistoryTest {
                     node.state
                             .replica()
                             .updateLiveNodes(
-                                    new LiveNodes(
-                                            peers, living, living.size() == 3, Partition.NONE)));
+                                    new LiveNodes(peers, living, living.size() == 3, false)));
         }
     }
 

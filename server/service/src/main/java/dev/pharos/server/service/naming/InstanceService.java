@@ -6,6 +6,7 @@ import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.CloseDetails;
 import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.CopyOverrides;
@@ -103,7 +104,7 @@ public final class InstanceService {
                         && instance.healthy()
                         && findCurrent(service, instance).map(CopyMark::isCopy).orElse(true);
         CompletionStage<Void> done = register(caller, service, client, List.of(instance), true);
-        return needsRenewal ? done.thenRun(() -> renew(service, instance)) : done;
+        return needsRenewal ? done.thenRun(() -> renew(caller, service, instance)) : done;
     }
 
     /**
@@ -168,7 +169,7 @@ public final class InstanceService {
                                                 || !one.ephemeral()
                                                 || !CopyMark.linkOf(one).isEmpty());
         if (current.isPresent() && !setsEnabled) {
-            renew(service, current.get());
+            renew(caller, service, current.get());
             if (changesNothing(instance, current.get())) {
                 return CompletableFuture.completedStage(null);
             }
@@ -235,9 +236,9 @@ public final class InstanceService {
      * <p>{@code known} itself may be persistent. One address can have both kinds of instance, and a
      * lookup may return the persistent instance.
      */
-    private void renew(ServiceName service, Instance known) {
+    private void renew(Caller caller, ServiceName service, Instance known) {
         ClientId client = ClientId.address(known.ip(), known.port(), true);
-        writer.append(new Renew(service, client, runtime.steadyMillis()));
+        writer.append(new Renew(service, client, caller.ip(), runtime.steadyMillis()));
     }
 
     private Optional<Instance> findCurrent(ServiceName service, Instance instance) {
@@ -404,27 +405,23 @@ public final class InstanceService {
         ignoresDisconnects = true;
     }
 
-    /** Reports a closed connection whose client has no redo delay. */
+    /** Reports a closed connection about whose client nothing more is known. */
     public void disconnect(ClientId connection, ConnectionEnd end) {
-        disconnect(connection, end, Duration.ZERO);
+        disconnect(connection, end, CloseDetails.UNKNOWN);
     }
 
     /**
      * Reports a closed connection to the state machine. Retries until that succeeds, because no
      * client will send this request again.
-     *
-     * @param redoDelay see {@link Disconnect#redoDelayMillis}
      */
-    public void disconnect(ClientId connection, ConnectionEnd end, Duration redoDelay) {
+    public void disconnect(ClientId connection, ConnectionEnd end, CloseDetails details) {
         connections.remove(connection);
         if (ignoresDisconnects) {
             return;
         }
-        Runnable retry = () -> disconnect(connection, end, redoDelay);
+        Runnable retry = () -> disconnect(connection, end, details);
         CompletionStage<Void> done =
-                writer.append(
-                        new Disconnect(
-                                connection, end, redoDelay.toMillis(), runtime.steadyMillis()));
+                writer.append(new Disconnect(connection, end, details, runtime.steadyMillis()));
         done.exceptionally(
                 _ -> {
                     runtime.after(DISCONNECT_RETRY_DELAY, runtime.tasks(), retry);
@@ -451,11 +448,11 @@ public final class InstanceService {
         if (stateMachine.isResuming()) {
             long delayMillis = stateMachine.maxDelayMillis();
             known.filter(one -> HeartbeatPolicy.of(one.metadata()).toleratesDelay(delayMillis))
-                    .ifPresent(one -> renew(service, one));
+                    .ifPresent(one -> renew(caller, service, one));
             return CompletableFuture.completedStage(answer(known.isPresent(), known));
         }
         if (known.isPresent()) {
-            renew(service, known.get());
+            renew(caller, service, known.get());
             return CompletableFuture.completedStage(answer(true, known));
         }
         if (heartbeat.instance().isEmpty()) {
@@ -585,7 +582,14 @@ public final class InstanceService {
         List<Instance> instances = ids.withIds(service, sent);
         long now = runtime.steadyMillis();
         return writer.append(
-                caller, new Register(service, client, instances, sendsHeartbeats, now));
+                caller,
+                new Register(
+                        service,
+                        client,
+                        instances,
+                        sendsHeartbeats,
+                        sendsHeartbeats ? caller.ip() : "",
+                        now));
     }
 
     private void requireValid(Caller caller, ServiceName service, List<Instance> instances) {

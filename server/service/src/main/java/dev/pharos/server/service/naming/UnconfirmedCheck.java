@@ -74,9 +74,25 @@ public record UnconfirmedCheck(
                 : FindingKind.INSTANCES_UNCONFIRMED
                         .at(setting)
                         .with("event", UnconfirmedReasons.describe(reason))
+                        .with("target", target(all))
                         .with("count", all.size())
                         .with("time", time)
                         .with("services", services);
+    }
+
+    /** Names a proxy only if providers of several hosts have come from its address. */
+    private static Phrase target(List<UnconfirmedInstance> all) {
+        List<String> proxies =
+                all.stream()
+                        .flatMap(one -> one.proxy().stream())
+                        .distinct()
+                        .sorted()
+                        .limit(NAMED_MAX)
+                        .toList();
+        return proxies.isEmpty()
+                ? new Phrase("the nodes")
+                : new Phrase("the nodes through the proxy or gateway at {addresses}")
+                        .with("addresses", Phrase.list(proxies));
     }
 
     private static Phrase names(List<ServiceName> named, int total) {

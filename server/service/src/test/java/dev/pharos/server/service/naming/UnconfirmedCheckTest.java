@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 final class UnconfirmedCheckTest implements UnconfirmedInstances {
     private final ManualRuntime runtime = new ManualRuntime();
     private final List<UnconfirmedInstance> kept = new ArrayList<>();
+    private Optional<String> proxy = Optional.empty();
     private final UnconfirmedCheck check = new UnconfirmedCheck(runtime, this, "setting");
 
     @Test
@@ -35,7 +36,7 @@ final class UnconfirmedCheckTest implements UnconfirmedInstances {
         assertThat(check.check())
                 .extracting(one -> one.problem().headline().english())
                 .containsExactly(
-                        "several clients fell silent together, so unconfirmed"
+                        "providers have fallen silent, so unconfirmed"
                                 + " instances (3 in total) stay listed; the first of them"
                                 + " expires at"
                                 + " 1970-01-01T01:00:10Z");
@@ -55,6 +56,20 @@ final class UnconfirmedCheckTest implements UnconfirmedInstances {
                 .doesNotContain("shop");
     }
 
+    @Test
+    void advisesCheckingAProxyOnlyIfTheProvidersUseOne() {
+        keep("orders", Reason.CLIENTS_SILENT, 1);
+        assertThat(check.check().getFirst().remedy())
+                .startsWith("check that these providers are running")
+                .doesNotContain("proxy");
+
+        proxy = Optional.of("10.0.0.9");
+        keep("carts", Reason.CONNECTIONS_BROKE, 1);
+
+        assertThat(check.check().getFirst().remedy())
+                .contains("through the proxy or gateway at 10.0.0.9.");
+    }
+
     private void keep(String service, Reason reason, long leftMillis) {
         kept.add(
                 new UnconfirmedInstance(
@@ -62,7 +77,8 @@ final class UnconfirmedCheckTest implements UnconfirmedInstances {
                         new Instance.Address("127.0.0.1", kept.size(), "DEFAULT"),
                         reason,
                         0,
-                        runtime.steadyMillis() + leftMillis));
+                        runtime.steadyMillis() + leftMillis,
+                        proxy));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.pharos.server.spi.cluster;
 
-import dev.pharos.core.contact.Partition;
 import dev.pharos.core.model.NodeId;
 import java.io.IOException;
 import java.time.Duration;
@@ -110,15 +109,9 @@ public interface PeerNetwork {
         return false;
     }
 
-    /**
-     * Returns whether silent peers may still be serving clients, in a cluster of the given size.
-     */
-    default Partition partition(int clusterSize) {
-        int silent = silentPeers();
-        if (silent == 0) {
-            return Partition.NONE;
-        }
-        return 2 * silent > clusterSize ? Partition.CUT_OFF : Partition.PARTIAL;
+    /** Returns whether a majority of a cluster of the given size is silent. */
+    default boolean isCutOff(int clusterSize) {
+        return 2 * silentPeers() > clusterSize;
     }
 
     /**

@@ -1073,7 +1073,7 @@ public enum FindingKind {
                     + " them expires at {time}.\n"
                     + "Consumers still call these instances, although some may be dead. The"
                     + " affected services are: {services}",
-            "check the proxy and the network between the clients and the nodes. If you"
+            "check that these providers are running, and that they can reach {target}. If you"
                     + " know that the instances are dead, run `pharos service"
                     + " remove-unconfirmed`"),
     INSTANCES_OF_MISSING_NODE(

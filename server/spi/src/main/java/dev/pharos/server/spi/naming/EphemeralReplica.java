@@ -1,6 +1,8 @@
 package dev.pharos.server.spi.naming;
 
 import dev.pharos.core.command.Outcome;
+import dev.pharos.core.contact.RollCall;
+import dev.pharos.core.contact.Witness;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
@@ -19,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * This node's replica of the ephemeral instances. There is no leader: every replica accepts writes.
@@ -113,19 +114,18 @@ public interface EphemeralReplica {
      */
     void onSilence(Consumer<List<SilentClient>> listener);
 
-    /**
-     * Sets the function that waits for the latest writes of the other nodes. This node calls the
-     * function before it judges a broken connection. The function's stage must not fail, and must
-     * complete even if a peer does not answer.
-     */
-    void setWriteBarrier(Supplier<CompletionStage<Void>> barrier);
+    /** Calls {@code listener} whenever this node needs the answers of its peers to a roll call. */
+    void onRollCall(Consumer<RollCall> listener);
+
+    /** Returns this node's answer to the roll call of a peer. */
+    CompletionStage<List<Witness>> answer(RollCall call);
+
+    /** Records the answer of a peer to this node's roll call. */
+    void acceptWitnesses(NodeId peer, List<Witness> witnesses);
+
+    /** Records whether a reachable peer runs a release that cannot answer a roll call. */
+    void setHasOlderPeer(boolean isOlder);
 
     /** Records the silent clients that another node has reported. */
     void acceptSilence(List<SilentClient> clients);
-
-    /**
-     * Returns when a client last failed over, which means that it lost its node and registered
-     * again at any node of the cluster. The time is in milliseconds on the monotonic clock.
-     */
-    long lastReturnMillis();
 }

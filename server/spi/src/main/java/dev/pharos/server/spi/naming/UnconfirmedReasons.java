@@ -9,11 +9,10 @@ public final class UnconfirmedReasons {
 
     public static Phrase describe(UnconfirmedInstance.Reason reason) {
         return switch (reason) {
-            case CONNECTIONS_BROKE ->
-                    new Phrase("the connections of several clients broke together");
-            case CLIENTS_SILENT -> new Phrase("several clients fell silent together");
+            case CONNECTIONS_BROKE -> new Phrase("connections of providers have broken");
+            case CLIENTS_SILENT -> new Phrase("providers have fallen silent");
             case NODE_RESTARTED ->
-                    new Phrase("several clients have not reconnected after a node restarted");
+                    new Phrase("providers have not reconnected after a node restarted");
             case NODE_UNREACHABLE -> new Phrase("a node that the client may use is unreachable");
         };
     }

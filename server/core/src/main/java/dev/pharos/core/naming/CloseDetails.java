@@ -1,0 +1,14 @@
+package dev.pharos.core.naming;
+
+import dev.pharos.core.contact.ReturnTime;
+
+/**
+ * What the server knows about a gRPC client whose connection has ended.
+ *
+ * @param isByPeer whether the other end has closed the connection, as the kernel does for a killed
+ *     process. A reset does not count, because a load balancer can send it in the client's name.
+ * @param claimedIp the address that the client has reported as its own, or an empty text
+ */
+public record CloseDetails(boolean isByPeer, String claimedIp, ReturnTime returnTime) {
+    public static final CloseDetails UNKNOWN = new CloseDetails(false, "", ReturnTime.STANDARD);
+}
