@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
 /**
- * An nginx on the loopback address that forwards HTTP and gRPC connections to nodes in turn. It
- * runs as a single process, so that one signal kills or suspends the whole proxy.
+ * An nginx that forwards HTTP and gRPC connections to nodes in turn. It runs as a single process,
+ * so that one signal kills or suspends the whole proxy.
  */
 public final class NginxProxy implements AutoCloseable {
     /** The number of clients that one proxy can serve. Each client takes two open files. */
@@ -30,15 +30,22 @@ public final class NginxProxy implements AutoCloseable {
             "ulimit -n \"$(ulimit -H -n)\"; exec nginx -p \"$PWD/\" -e stderr -c nginx.conf";
 
     private final int port = FreePorts.forNode();
+    private final String ip;
     private final Path folder;
     private volatile Process process;
 
     /**
-     * Starts the proxy, and waits until it accepts connections.
+     * Starts the proxy on the loopback address, and waits until it accepts connections.
      *
      * @param nodes the HTTP addresses of the nodes, each as {@code HOST:PORT}
      */
     public NginxProxy(Path folder, List<String> nodes) throws IOException {
+        this(folder, "127.0.0.1", nodes);
+    }
+
+    /** Starts the proxy on another address of this network namespace. */
+    public NginxProxy(Path folder, String ip, List<String> nodes) throws IOException {
+        this.ip = ip;
         this.folder = Folders.emptied(folder).toAbsolutePath();
         Files.writeString(
                 folder.resolve("nginx.conf"),
@@ -74,9 +81,9 @@ public final class NginxProxy implements AutoCloseable {
                         .collect(Collectors.joining(" "));
         return """
         upstream nodes%1$d { %2$s }
-        server { listen 127.0.0.1:%1$d; proxy_pass nodes%1$d; proxy_connect_timeout 1s; }
+        server { listen %3$s:%1$d; proxy_pass nodes%1$d; proxy_connect_timeout 1s; }
         """
-                .formatted(port + offset, servers);
+                .formatted(port + offset, servers, ip);
     }
 
     private static Process launch(Path folder) {
@@ -105,7 +112,7 @@ public final class NginxProxy implements AutoCloseable {
 
     /** Returns the address that clients are given. */
     public String address() {
-        return "127.0.0.1:" + port;
+        return ip + ":" + port;
     }
 
     public int grpcPort() {
