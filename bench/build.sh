@@ -25,8 +25,11 @@ trap 'rm -rf "$folder"' EXIT
 trap 'exit 130' INT TERM
 "$top/pharos" optimize
 
+# A script may replace this function, to run the driver through another program.
+launch() { "$@"; }
+
 drive() {
-    "$JAVA_HOME/bin/java" "-Xms${driver_heap:-512m}" "-Xmx${driver_heap:-512m}" -XX:+UseSerialGC \
+    launch "$JAVA_HOME/bin/java" "-Xms${driver_heap:-512m}" "-Xmx${driver_heap:-512m}" -XX:+UseSerialGC \
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
         -cp "$top/bench/target/classes:$lib/*" "$@"
 }

@@ -52,7 +52,7 @@ public final class OutageApplications {
         }
     }
 
-    private static void accept(ServerSocket port) {
+    static void accept(ServerSocket port) {
         try {
             while (true) {
                 port.accept().close();
@@ -91,7 +91,7 @@ public final class OutageApplications {
     }
 
     /** Delays the next client, because the timers of real applications do not run in step. */
-    private static void stagger(long millis) {
+    static void stagger(long millis) {
         CompletableFuture<Void> delay = new CompletableFuture<>();
         delay.completeOnTimeout(null, millis, TimeUnit.MILLISECONDS).join();
     }

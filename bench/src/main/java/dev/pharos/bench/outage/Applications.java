@@ -55,14 +55,22 @@ final class Applications implements AutoCloseable {
     }
 
     private ProcessBuilder command(String name, String... arguments) throws IOException {
-        Path home = Files.createDirectories(folder.resolve(name));
+        List<String> flags = List.of("-Dcom.alibaba.nacos.client.naming.local.ip=127.0.0.1");
+        return java(client, folder.resolve(name), flags, MAIN, List.of(arguments));
+    }
+
+    /** Returns the command of an application that keeps its files and its log in {@code home}. */
+    static ProcessBuilder java(
+            Path client, Path home, List<String> flags, String main, List<String> arguments)
+            throws IOException {
+        Files.createDirectories(home);
         List<String> command = JvmFlags.java("256m");
         command.add("-Duser.home=" + home);
-        command.add("-Dcom.alibaba.nacos.client.naming.local.ip=127.0.0.1");
+        command.addAll(flags);
         command.add("-Dorg.slf4j.simpleLogger.showDateTime=true");
         command.add("-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS");
-        command.addAll(List.of("-cp", client + "/classes:" + client + "/lib/*", MAIN));
-        command.addAll(List.of(arguments));
+        command.addAll(List.of("-cp", client + "/classes:" + client + "/lib/*", main));
+        command.addAll(arguments);
         return new ProcessBuilder(command).redirectError(home.resolve("client.log").toFile());
     }
 

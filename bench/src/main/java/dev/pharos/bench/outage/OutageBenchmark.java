@@ -37,8 +37,8 @@ public final class OutageBenchmark {
     }
 
     /**
-     * Takes {@code SCRIPT FOLDER CLIENT_BUILD SECONDS ADDRESSES}. If the addresses are empty,
-     * starts three nodes.
+     * Takes {@code SCRIPT FOLDER CLIENT_BUILD SECONDS ADDRESSES ROW...}. If the addresses are
+     * empty, starts three nodes.
      */
     public static void main(String[] arguments) {
         EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -57,7 +57,11 @@ public final class OutageBenchmark {
             try (var providers = new NginxProxy(folder.resolve("providers-proxy"), addresses);
                     var consumers = new NginxProxy(folder.resolve("consumers-proxy"), addresses)) {
                 new OutageBenchmark(applications, Integer.parseInt(arguments[3]))
-                        .run(providers, consumers, pids);
+                        .run(
+                                providers,
+                                consumers,
+                                pids,
+                                List.of(arguments).subList(5, arguments.length));
             }
         } catch (Exception e) {
             System.err.println("bench/outage has failed: " + e);
@@ -76,7 +80,8 @@ public final class OutageBenchmark {
                 .pid();
     }
 
-    private void run(NginxProxy providers, NginxProxy consumers, long[] pids) throws Exception {
+    private void run(NginxProxy providers, NginxProxy consumers, long[] pids, List<String> rows)
+            throws Exception {
         applications.startProviders(providers.address());
         applications.startConsumers(consumers.address(), lists);
         awaitLists(ConsumerLists.PROVIDERS);
@@ -87,17 +92,36 @@ public final class OutageBenchmark {
                 List.of());
         ResultPrinter.print("|---|--:|--:|--:|", List.of());
 
-        restart(List.of(providers, consumers));
-        report("The proxy restarts within a second.");
-        restart(List.of(providers));
-        report("Only the providers' proxy restarts.");
-        hang(List.of(providers, consumers));
-        report("The proxy hangs for " + faultSeconds + " s.");
-        hang(List.of(providers));
-        report("Only the providers are cut off for " + faultSeconds + " s.");
-        pause(pids);
-        report("All nodes pause for " + faultSeconds + " s.");
+        for (String row : rows) {
+            switch (row) {
+                case "restart" -> {
+                    restart(List.of(providers, consumers));
+                    report("The proxy restarts within a second.");
+                }
+                case "providers-restart" -> {
+                    restart(List.of(providers));
+                    report("Only the providers' proxy restarts.");
+                }
+                case "hang" -> {
+                    hang(List.of(providers, consumers));
+                    report("The proxy hangs for " + faultSeconds + " s.");
+                }
+                case "providers-hang" -> {
+                    hang(List.of(providers));
+                    report("Only the providers are cut off for " + faultSeconds + " s.");
+                }
+                case "pause" -> {
+                    pause(pids);
+                    report("All nodes pause for " + faultSeconds + " s.");
+                }
+                case "third" -> killThird();
+                default -> throw new IllegalArgumentException("unknown row: " + row);
+            }
+        }
+    }
 
+    /** This row must be the last row, because the killed providers do not return. */
+    private void killThird() throws InterruptedException {
         long beginNanos = System.nanoTime();
         applications.killProviders();
         awaitLists(ConsumerLists.PROVIDERS - 1);

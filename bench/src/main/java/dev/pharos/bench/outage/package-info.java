@@ -1,4 +1,4 @@
-/** Measures what consumers see while the registry or its proxy has a fault. */
+/** Measures what consumers see when the registry has a fault, and when providers die. */
 @NullMarked
 package dev.pharos.bench.outage;
 
