@@ -18,12 +18,15 @@ fi
 export SERVER_ADDRESS=127.0.0.1
 # The workloads register made-up addresses, which a node must never contact.
 export PHAROS_REGISTRY_ALLOWED_NETWORKS=127.0.0.0/8,::1
-# Builds the node and its class caches, so that the build time is not part of any measurement.
-echo "preparing a node, which takes minutes if its sources have changed ..."
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 trap 'exit 130' INT TERM
-"$top/pharos" optimize
+# Builds the node and its class caches, so that the build time is not part of any measurement.
+# A script that measures only another server sets other_server.
+if [ -z "${other_server:-}" ]; then
+    echo "preparing a node, which takes minutes if its sources have changed ..."
+    "$top/pharos" optimize
+fi
 
 # A script may replace this function, to run the driver through another program.
 launch() { "$@"; }
