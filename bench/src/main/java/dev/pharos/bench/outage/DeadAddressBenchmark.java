@@ -1,7 +1,7 @@
 package dev.pharos.bench.outage;
 
 import dev.pharos.bench.load.ResultPrinter;
-import dev.pharos.bench.outage.Deployment.Provider;
+import dev.pharos.bench.outage.Deployment.Replica;
 import dev.pharos.bench.outage.RoutedNetwork.Host;
 import dev.pharos.bench.outage.RoutedNetwork.Room;
 import dev.pharos.testkit.cluster.NginxProxy;
@@ -82,9 +82,9 @@ public final class DeadAddressBenchmark {
 
     private void killReplicas() throws IOException, InterruptedException {
         startConsumersAndBystanders("policy", "sidecars", "names");
-        List<Provider> policy = new ArrayList<>();
-        List<Provider> sidecars = new ArrayList<>();
-        List<Provider> names = new ArrayList<>();
+        List<Replica> policy = new ArrayList<>();
+        List<Replica> sidecars = new ArrayList<>();
+        List<Replica> names = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             policy.add(startBehindPolicy("policy", network.add(Room.LARGE), nodes.members()));
             sidecars.add(deployment.startWithSidecar(service("sidecars"), network.add(Room.LARGE)));
@@ -96,7 +96,7 @@ public final class DeadAddressBenchmark {
         deployment.kill(sidecars);
         TimeUnit.SECONDS.sleep(KILL_GAP_SECONDS);
         deployment.kill(names);
-        List<Provider> dead = Stream.of(policy, sidecars, names).flatMap(List::stream).toList();
+        List<Replica> dead = Stream.of(policy, sidecars, names).flatMap(List::stream).toList();
         deployment.watch(dead, QUIET_SECONDS);
         report(
                 "Both replicas are killed.",
@@ -108,7 +108,7 @@ public final class DeadAddressBenchmark {
     private void replaceReplicas() throws IOException, InterruptedException {
         startConsumersAndBystanders("orders");
         try (NginxProxy proxy = startProxy()) {
-            List<Provider> old = startAndDelete(3, proxy);
+            List<Replica> old = startAndDelete(3, proxy);
             var _ = startBehindPolicy("orders", network.add(Room.LARGE), proxy.address());
             watchSuccessors("Three replicas are replaced by one.", old);
         }
@@ -117,8 +117,8 @@ public final class DeadAddressBenchmark {
     private void reuseAddresses() throws IOException, InterruptedException {
         startConsumersAndBystanders("orders", "stock");
         try (NginxProxy proxy = startProxy()) {
-            List<Provider> old = startAndDelete(2, proxy);
-            for (Provider provider : old) {
+            List<Replica> old = startAndDelete(2, proxy);
+            for (Replica provider : old) {
                 var _ =
                         startBehindPolicy(
                                 "stock", network.add(provider.host().ip()), proxy.address());
@@ -128,9 +128,9 @@ public final class DeadAddressBenchmark {
     }
 
     /** Starts replicas, kills them, and removes their addresses, as Kubernetes does with pods. */
-    private List<Provider> startAndDelete(int replicas, NginxProxy proxy)
+    private List<Replica> startAndDelete(int replicas, NginxProxy proxy)
             throws IOException, InterruptedException {
-        List<Provider> providers = new ArrayList<>();
+        List<Replica> providers = new ArrayList<>();
         for (int i = 0; i < replicas; i++) {
             providers.add(startBehindPolicy("orders", network.add(Room.LARGE), proxy.address()));
         }
@@ -141,7 +141,7 @@ public final class DeadAddressBenchmark {
         return providers;
     }
 
-    private void watchSuccessors(String situation, List<Provider> old)
+    private void watchSuccessors(String situation, List<Replica> old)
             throws IOException, InterruptedException {
         deployment.awaitListed();
         String started = time(deployment.secondsSinceLoss(old.getFirst()));
@@ -153,11 +153,11 @@ public final class DeadAddressBenchmark {
 
     private void powerOffMachine() throws IOException, InterruptedException {
         deployment.startConsumers(services("orders", "stock", "users"));
-        List<Provider> withSiblings = start(Room.LARGE, "orders", "stock");
-        List<Provider> alone = start(Room.LARGE, "users");
+        List<Replica> withSiblings = start(Room.LARGE, "orders", "stock");
+        List<Replica> alone = start(Room.LARGE, "users");
         var _ = start(Room.LARGE, "orders", "stock");
         deployment.settle();
-        List<Provider> machine = Stream.concat(withSiblings.stream(), alone.stream()).toList();
+        List<Replica> machine = Stream.concat(withSiblings.stream(), alone.stream()).toList();
         deployment.unplug(machine);
         deployment.kill(machine);
         // The provider without a sibling does not count, because an empty list fails calls too.
@@ -170,7 +170,7 @@ public final class DeadAddressBenchmark {
 
     private void cutRooms() throws IOException, InterruptedException {
         deployment.startConsumers(services("orders", "stock"));
-        List<Provider> far = start(Room.LARGE, "orders", "orders", "stock", "stock");
+        List<Replica> far = start(Room.LARGE, "orders", "orders", "stock", "stock");
         var _ = start(Room.SMALL, "orders", "orders", "stock", "stock");
         deployment.settle();
         network.cutLine();
@@ -191,15 +191,15 @@ public final class DeadAddressBenchmark {
     }
 
     /** Starts a provider for each name, each on its own host. */
-    private List<Provider> start(Room room, String... names) throws IOException {
-        List<Provider> providers = new ArrayList<>();
+    private List<Replica> start(Room room, String... names) throws IOException {
+        List<Replica> providers = new ArrayList<>();
         for (String service : services(names)) {
             providers.add(deployment.start(service, network.add(room), nodes.members()));
         }
         return providers;
     }
 
-    private Provider startBehindPolicy(String name, Host host, String server) throws IOException {
+    private Replica startBehindPolicy(String name, Host host, String server) throws IOException {
         network.block(host, Deployment.PORT);
         return deployment.start(service(name), host, server);
     }
@@ -213,13 +213,13 @@ public final class DeadAddressBenchmark {
         return row + "-" + name;
     }
 
-    private void report(String situation, List<Provider> dead, String details) {
+    private void report(String situation, List<Replica> dead, String details) {
         ResultPrinter.print(
                 "| %s | %s | %s | %s |",
                 List.of(situation, deadTime(dead), time(deployment.missingSeconds()), details));
     }
 
-    private String deadTime(List<Provider> dead) {
+    private String deadTime(List<Replica> dead) {
         return (deployment.isAnyListed(dead) ? "more than " : "")
                 + time(deployment.deadSeconds(dead));
     }

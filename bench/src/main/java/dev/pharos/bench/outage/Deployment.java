@@ -39,13 +39,13 @@ final class Deployment {
     private final Path folder;
     private final ListHistory history = new ListHistory();
     private final List<Process> running = new ArrayList<>();
-    private final List<Provider> living = new ArrayList<>();
-    private final Map<Provider, Long> listedNanos = new HashMap<>();
-    private final Map<Provider, Long> lostNanos = new HashMap<>();
+    private final List<Replica> living = new ArrayList<>();
+    private final Map<Replica, Long> listedNanos = new HashMap<>();
+    private final Map<Replica, Long> lostNanos = new HashMap<>();
     private int launches;
 
     /** A provider. Its address is the {@code HOST:PORT} that it has registered. */
-    record Provider(String service, String address, Host host, Process process) {}
+    record Replica(String service, String address, Host host, Process process) {}
 
     /** Takes the build folder of a module in {@code testkit/clients}, and a folder for logs. */
     Deployment(RoutedNetwork network, RoutedNodes nodes, Path client, Path folder) {
@@ -90,30 +90,30 @@ final class Deployment {
         arguments.addAll(ports);
         Process process = launch(host, arguments);
         ports.forEach(
-                port -> living.add(new Provider(service, host.ip() + ":" + port, host, process)));
+                port -> living.add(new Replica(service, host.ip() + ":" + port, host, process)));
     }
 
     /** Starts a provider that connects to {@code server} and registers the address of its host. */
-    Provider start(String service, Host host, String server) throws IOException {
+    Replica start(String service, Host host, String server) throws IOException {
         return start("provide", service, host, host.ip(), server);
     }
 
     /** Starts a provider that registers a host name. */
-    Provider startWithName(String service, Host host) throws IOException {
+    Replica startWithName(String service, Host host) throws IOException {
         return start("provide", service, host, network.name(host), nodes.members());
     }
 
     /** Starts a provider whose port belongs to a second process, which survives the provider. */
-    Provider startWithSidecar(String service, Host host) throws IOException {
+    Replica startWithSidecar(String service, Host host) throws IOException {
         var _ = launch(host, List.of("listen", String.valueOf(PORT)));
         return start("register", service, host, host.ip(), nodes.members());
     }
 
-    private Provider start(String command, String service, Host host, String name, String server)
+    private Replica start(String command, String service, Host host, String name, String server)
             throws IOException {
         Process process =
                 launch(host, List.of(command, server, service, name, String.valueOf(PORT)));
-        Provider provider = new Provider(service, name + ":" + PORT, host, process);
+        Replica provider = new Replica(service, name + ":" + PORT, host, process);
         living.add(provider);
         return provider;
     }
@@ -130,7 +130,7 @@ final class Deployment {
     /** Waits until all consumers have all living providers. */
     void awaitListed() throws InterruptedException {
         long beginNanos = System.nanoTime();
-        for (Provider provider : living) {
+        for (Replica provider : living) {
             while (consumersWith(provider) < ListHistory.CONSUMERS) {
                 if (secondsSince(beginNanos) > START_SECONDS_MAX) {
                     throw new IllegalStateException(
@@ -155,20 +155,20 @@ final class Deployment {
     }
 
     /** Kills processes with SIGKILL. The kernel closes their connections, and their hosts stay. */
-    void kill(List<Provider> providers) {
+    void kill(List<Replica> providers) {
         markLost(providers);
         providers.forEach(provider -> provider.process().destroyForcibly());
         providers.forEach(provider -> running.remove(provider.process().onExit().join()));
     }
 
     /** Removes the addresses of these providers from the network. */
-    void unplug(List<Provider> providers) throws IOException {
-        network.unplug(providers.stream().map(Provider::host).toList());
+    void unplug(List<Replica> providers) throws IOException {
+        network.unplug(providers.stream().map(Replica::host).toList());
         markLost(providers);
     }
 
     /** Records that the consumers cannot call these providers from now on. */
-    void markLost(List<Provider> providers) {
+    void markLost(List<Replica> providers) {
         living.removeAll(providers);
         providers.forEach(provider -> lostNanos.putIfAbsent(provider, System.nanoTime()));
     }
@@ -177,7 +177,7 @@ final class Deployment {
      * Waits until no consumer has had any of these providers for {@code quietSeconds}, because a
      * server may list a removed address again. Gives up 340 seconds after the last loss.
      */
-    void watch(List<Provider> lost, int quietSeconds) throws InterruptedException {
+    void watch(List<Replica> lost, int quietSeconds) throws InterruptedException {
         long beginNanos = lost.stream().mapToLong(this::lostNanos).max().orElseThrow();
         long seenNanos = System.nanoTime();
         while (secondsSince(seenNanos) < quietSeconds
@@ -189,12 +189,12 @@ final class Deployment {
         }
     }
 
-    boolean isAnyListed(List<Provider> providers) {
+    boolean isAnyListed(List<Replica> providers) {
         return providers.stream().anyMatch(provider -> consumersWith(provider) > 0);
     }
 
     /** Returns the longest time for which a consumer has had one of these lost providers. */
-    double deadSeconds(List<Provider> lost) {
+    double deadSeconds(List<Replica> lost) {
         return lost.stream()
                 .mapToDouble(p -> history.secondsWith(p.service(), p.address(), lostNanos(p)))
                 .max()
@@ -214,15 +214,15 @@ final class Deployment {
                 .orElse(0);
     }
 
-    double secondsSinceLoss(Provider provider) {
+    double secondsSinceLoss(Replica provider) {
         return secondsSince(lostNanos(provider));
     }
 
-    private long lostNanos(Provider provider) {
+    private long lostNanos(Replica provider) {
         return Objects.requireNonNull(lostNanos.get(provider), "a lost provider");
     }
 
-    private long consumersWith(Provider provider) {
+    private long consumersWith(Replica provider) {
         return history.consumersWith(provider.service(), provider.address());
     }
 
