@@ -630,8 +630,9 @@ public final class SettingKeys {
                             Unit.s,
                             "1s..1h"),
                     "How long instances stay visible after a restart of the node, so that their"
-                            + " clients have time to reconnect. Unless unconfirmed-max is 0, they stay"
-                            + " a third longer. The node also waits while clients are still reconnecting.");
+                            + " clients have time to reconnect. Unless unconfirmed-max is 0, they"
+                            + " stay a third longer. The node also waits while clients are still"
+                            + " reconnecting.");
     public static final SettingKey<Duration> AWAY_GRACE =
             SERVICES.equal(
                     SettingKey.duration(
@@ -642,9 +643,9 @@ public final class SettingKeys {
                     "When a node fails, the instances of its gRPC clients stay visible for this"
                             + " long, so that the clients can fail over to another node. The time"
                             + " is counted from the last message that the failed node sent. That"
-                            + " message can be up to 2 s older than the failure. Unless unconfirmed-max"
-                            + " is 0, the instances stay a third longer. The cluster also waits while"
-                            + " clients are still reconnecting.",
+                            + " message can be up to 2 s older than the failure. Unless"
+                            + " unconfirmed-max is 0, the instances stay a third longer. The"
+                            + " cluster also waits while clients are still reconnecting.",
                     "pharos.registry.away-grace");
     public static final SettingKey<Duration> UNCONFIRMED_MAX =
             SERVICES.equal(
