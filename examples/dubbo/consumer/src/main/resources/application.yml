@@ -6,3 +6,5 @@ dubbo:
     address: nacos://${NACOS_ADDRESS:127.0.0.1:8848}
     username: ${NACOS_USERNAME:}
     password: ${NACOS_PASSWORD:}
+  consumer:
+    timeout: 5000 # the first call to a new provider can take longer than the default of 1 second

@@ -82,7 +82,16 @@ final class ExampleProcess implements AutoCloseable {
 
     /** Stops the application gracefully, and waits for its end. */
     void stop() {
+        terminate();
+        awaitEnd();
+    }
+
+    /** Sends SIGTERM, and does not wait. */
+    void terminate() {
         process.destroy();
+    }
+
+    void awaitEnd() {
         await("the end; see " + log).atMost(TIMEOUT).until(() -> !process.isAlive());
     }
 
