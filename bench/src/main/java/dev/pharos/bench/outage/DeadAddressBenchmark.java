@@ -187,7 +187,8 @@ public final class DeadAddressBenchmark {
     }
 
     private NginxProxy startProxy() throws IOException {
-        return new NginxProxy(folder.resolve("proxy"), RoutedNetwork.ROUTER, nodes.addresses());
+        return new NginxProxy(
+                folder.resolve("proxy"), nodes.addresses(), RoutedNetwork.ROUTER, List.of());
     }
 
     /** Starts a provider for each name, each on its own host. */

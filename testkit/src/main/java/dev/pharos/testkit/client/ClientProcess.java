@@ -3,6 +3,7 @@ package dev.pharos.testkit.client;
 import static java.util.Locale.ROOT;
 
 import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.Signals;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
@@ -76,10 +77,25 @@ public final class ClientProcess implements AutoCloseable {
     }
 
     static ClientProcess start(ClientRelease release, ClientWorkspace site, List<String> jvmFlags) {
+        return launch(List.of(), release, site, jvmFlags);
+    }
+
+    /** Starts the driver after words such as those that enter a network namespace. */
+    public static ClientProcess startAfter(
+            List<String> before, ClientRelease release, ClientWorkspace site) {
+        return launch(before, release, site, release.cacheFlags());
+    }
+
+    private static ClientProcess launch(
+            List<String> before,
+            ClientRelease release,
+            ClientWorkspace site,
+            List<String> jvmFlags) {
         try {
             Path home = Folders.emptied(site.folder().resolve("home").toAbsolutePath());
             Path log = site.folder().resolve("client.log").toAbsolutePath();
-            List<String> command = new ArrayList<>(release.command(home, jvmFlags));
+            List<String> command = new ArrayList<>(before);
+            command.addAll(release.command(home, jvmFlags));
             site.arguments().forEach(command::add);
             ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());
             builder.environment().put("HOME", home.toString());
@@ -265,6 +281,11 @@ public final class ClientProcess implements AutoCloseable {
         List<ProcessHandle> children = process.descendants().toList();
         process.destroyForcibly().onExit().join();
         children.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /** Suspends the process, as {@code SIGSTOP} does. Its connections stay open. */
+    public void freeze() {
+        Signals.freeze(process.pid());
     }
 
     /** Asks the client to close, and waits for its end. Fails: after a minute. */

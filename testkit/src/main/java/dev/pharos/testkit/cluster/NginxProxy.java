@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
@@ -30,22 +31,29 @@ public final class NginxProxy implements AutoCloseable {
             "ulimit -n \"$(ulimit -H -n)\"; exec nginx -p \"$PWD/\" -e stderr -c nginx.conf";
 
     private final int port = FreePorts.forNode();
-    private final String ip;
     private final Path folder;
+    private final String host;
+    private final List<String> before;
     private volatile Process process;
 
     /**
-     * Starts the proxy on the loopback address, and waits until it accepts connections.
+     * Starts the proxy at the loopback address, and waits until it accepts connections.
      *
      * @param nodes the HTTP addresses of the nodes, each as {@code HOST:PORT}
      */
     public NginxProxy(Path folder, List<String> nodes) throws IOException {
-        this(folder, "127.0.0.1", nodes);
+        this(folder, nodes, "127.0.0.1", List.of());
     }
 
-    /** Starts the proxy on another address of this network namespace. */
-    public NginxProxy(Path folder, String ip, List<String> nodes) throws IOException {
-        this.ip = ip;
+    /**
+     * Starts the proxy at another address.
+     *
+     * @param before words before its command, which enter the network namespace of that address
+     */
+    public NginxProxy(Path folder, List<String> nodes, String host, List<String> before)
+            throws IOException {
+        this.host = host;
+        this.before = List.copyOf(before);
         this.folder = Folders.emptied(folder).toAbsolutePath();
         Files.writeString(
                 folder.resolve("nginx.conf"),
@@ -63,7 +71,7 @@ public final class NginxProxy implements AutoCloseable {
                                 3 * CLIENTS_MAX,
                                 route(nodes, 0),
                                 route(nodes, GRPC_OFFSET)));
-        this.process = launch(this.folder);
+        this.process = launch();
         Runtime.getRuntime().addShutdownHook(new Thread(this::kill));
     }
 
@@ -83,17 +91,19 @@ public final class NginxProxy implements AutoCloseable {
         upstream nodes%1$d { %2$s }
         server { listen %3$s:%1$d; proxy_pass nodes%1$d; proxy_connect_timeout 1s; }
         """
-                .formatted(port + offset, servers, ip);
+                .formatted(port + offset, servers, host);
     }
 
-    private static Process launch(Path folder) {
+    private Process launch() {
         Path log = folder.resolve("nginx.log");
         // nginx writes this file after it has opened its ports.
         Path pidFile = folder.resolve("nginx.pid");
+        List<String> command = new ArrayList<>(before);
+        command.addAll(List.of("sh", "-c", COMMAND));
         try {
             Files.deleteIfExists(pidFile);
             Process started =
-                    new ProcessBuilder("sh", "-c", COMMAND)
+                    new ProcessBuilder(command)
                             .directory(folder.toFile())
                             .redirectErrorStream(true)
                             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
@@ -112,7 +122,7 @@ public final class NginxProxy implements AutoCloseable {
 
     /** Returns the address that clients are given. */
     public String address() {
-        return ip + ":" + port;
+        return host + ":" + port;
     }
 
     public int grpcPort() {
@@ -126,7 +136,7 @@ public final class NginxProxy implements AutoCloseable {
 
     /** Starts the proxy again after {@link #kill}, and waits until it accepts connections. */
     public void restart() {
-        process = launch(folder);
+        process = launch();
     }
 
     /** Suspends the proxy. Its connections stay open, but it forwards nothing. */

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,6 +26,7 @@ public final class NodeNetwork implements AutoCloseable {
     private final String name;
     private final String prefix;
     private final int size;
+    private final AtomicInteger hosts = new AtomicInteger();
 
     private NodeNetwork(String name, String prefix, int size) {
         this.name = name;
@@ -65,6 +67,30 @@ public final class NodeNetwork implements AutoCloseable {
     /** Returns the words before a command that run it in the namespace of a node. */
     public List<String> inside(int node) {
         return List.of("ip", "netns", "exec", namespace(node));
+    }
+
+    /**
+     * Adds a machine that is no node, at an address that the network has not used before. Returns
+     * its place, for {@link #address} and {@link #inside}. Fails: after about 250 machines.
+     */
+    public int addHost() {
+        int place = size + hosts.getAndIncrement();
+        if (place + 1 >= OUTSIDE) {
+            throw new IllegalStateException("the network " + name + " has no unused address");
+        }
+        connect(place);
+        return place;
+    }
+
+    /** Pulls the cable of a machine, so that it neither sends nor receives packets. */
+    public void unplug(int place) {
+        run("ip", "link", "set", cable(place), "down");
+    }
+
+    /** Removes a machine; the processes in it must have ended. */
+    public void removeHost(int place) {
+        execute("ip", "link", "del", cable(place)); // would outlive its namespace for a moment
+        execute("ip", "netns", "del", namespace(place));
     }
 
     /** Drops all packets from one node to another from now on. */
@@ -135,25 +161,29 @@ public final class NodeNetwork implements AutoCloseable {
         run("ip", "addr", "add", prefix + OUTSIDE + "/24", "dev", name);
         run("ip", "link", "set", name, "up");
         for (int node = 0; node < size; node++) {
-            String outer = cable(node);
-            run("ip", "netns", "add", namespace(node));
-            run(
-                    "ip",
-                    "link",
-                    "add",
-                    outer,
-                    "type",
-                    "veth",
-                    "peer",
-                    "name",
-                    "eth0",
-                    "netns",
-                    namespace(node));
-            run("ip", "link", "set", outer, "master", name, "up");
-            in(node, "addr", "add", address(node) + "/24", "dev", "eth0");
-            in(node, "link", "set", "eth0", "up");
-            in(node, "link", "set", "lo", "up");
+            connect(node);
         }
+    }
+
+    private void connect(int node) {
+        String outer = cable(node);
+        run("ip", "netns", "add", namespace(node));
+        run(
+                "ip",
+                "link",
+                "add",
+                outer,
+                "type",
+                "veth",
+                "peer",
+                "name",
+                "eth0",
+                "netns",
+                namespace(node));
+        run("ip", "link", "set", outer, "master", name, "up");
+        in(node, "addr", "add", address(node) + "/24", "dev", "eth0");
+        in(node, "link", "set", "eth0", "up");
+        in(node, "link", "set", "lo", "up");
     }
 
     /** Returns the name of a node's interface outside of its namespace. */
@@ -178,10 +208,10 @@ public final class NodeNetwork implements AutoCloseable {
     /** Removes the network; the nodes in it must have ended. */
     @Override
     public void close() {
-        for (int node = 0; node < size; node++) {
-            execute("ip", "link", "del", cable(node)); // would outlive its namespace for a moment
-            execute("ip", "netns", "del", namespace(node));
-        }
+        Pattern.compile("(?m)^" + name + "n(\\d+)")
+                .matcher(execute("ip", "netns", "list").text)
+                .results()
+                .forEach(found -> removeHost(Integer.parseInt(found.group(1))));
         execute("ip", "link", "del", name);
     }
 
