@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.service.encryption.KeyFile;
 import dev.pharos.testkit.client.ProviderPort;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.LoopbackRelay;
 import dev.pharos.testkit.cluster.NginxProxy;
 import dev.pharos.testkit.cluster.NodeNetwork;
@@ -112,11 +113,21 @@ final class FaultCluster implements AutoCloseable {
         }
         awaitServing();
         List<String> addresses = nodes.stream().map(NodeProcess::address).toList();
-        for (String name : List.of("providers-proxy", "consumers-proxy")) {
-            NginxProxy proxy = new NginxProxy(folder.resolve(name), addresses);
-            closing.push(proxy::close);
-            proxies.add(proxy);
-        }
+        // The providers' proxy has an address of its own. A node would take other providers that
+        // connect from the same address as proof that the proxy works.
+        int host = network.addHost();
+        add(
+                new NginxProxy(
+                        folder.resolve("providers-proxy"),
+                        addresses,
+                        network.address(host),
+                        network.inside(host)));
+        add(new NginxProxy(folder.resolve("consumers-proxy"), addresses));
+    }
+
+    private void add(NginxProxy proxy) {
+        closing.push(proxy::close);
+        proxies.add(proxy);
     }
 
     private NodeProcess startNode(int place, Path data) throws IOException {
@@ -171,6 +182,11 @@ final class FaultCluster implements AutoCloseable {
 
     NodeProcess node(int place) {
         return nodes.get(place);
+    }
+
+    /** Returns the addresses of the three nodes, as a client is given them. */
+    String addresses() {
+        return nodes.stream().map(NodeProcess::address).collect(Collectors.joining(","));
     }
 
     NodeNetwork network() {
@@ -306,6 +322,13 @@ final class FaultCluster implements AutoCloseable {
         Http.Answer members = http.send(node, "GET", "/v1/core/cluster/self");
         return members.body().contains("\"role\":\"FOLLOWER\"")
                 || members.body().contains("\"role\":\"LEADER\"");
+    }
+
+    /** Removes the unconfirmed instances of a service from all nodes. */
+    void removeUnconfirmed(String service) {
+        Cli.Result said =
+                Cli.run("service", "remove-unconfirmed", service, "--server", node(0).address());
+        assertThat(said.status()).as(said.text()).isZero();
     }
 
     /** Waits until each node has a vote, takes writes and is ready. */

@@ -35,6 +35,7 @@ enum FaultKind {
     LONG_SUSPEND("`SIGSTOP` of a node for 70 s"),
     LONG_SUSPEND_ALL("`SIGSTOP` of all nodes for 70 s"),
     LONG_CUT("two-way cut of a node for 70 s"),
+    PROVIDERS_DIE("providers die, and nothing else fails"),
     KILL_DATABASE("`kill -9` of the database"),
     SUSPEND_DATABASE("the database hangs"),
     RESTART_WITHOUT_DATABASE("a node restarts while the database is down"),
@@ -56,6 +57,51 @@ enum FaultKind {
     /** Returns whether the fault only slows the nodes down, so that every write must succeed. */
     boolean isSlowness() {
         return this == SHORT_STALLS || this == STALLS_IN_TURN || this == STARVED_CPU;
+    }
+
+    Reach reach() {
+        return switch (this) {
+            case CLOCK_JUMP,
+                    MISSING_NODE_LIST,
+                    PROVIDERS_DIE,
+                    KILL_DATABASE,
+                    SUSPEND_DATABASE,
+                    REWIND_DATABASE,
+                    CHANGED_PASSWORD,
+                    REMOVED_ACCOUNT,
+                    EXHAUSTED_CONNECTIONS ->
+                    Reach.NONE;
+            case KILL_LEADER,
+                    KILL_FOLLOWER,
+                    KILL_TWO,
+                    KILL_ALL,
+                    SUSPEND,
+                    SHORT_STALLS,
+                    STALLS_IN_TURN,
+                    STARVED_CPU,
+                    FULL_DISK,
+                    SLOW_DISK,
+                    HANGING_DISK,
+                    REPLACE_NODE,
+                    ADD_AND_REMOVE_NODE,
+                    MISSING_KEY_FILE,
+                    KILL_DURING_SNAPSHOT,
+                    FULL_DISK_DURING_ELECTION,
+                    SLOW_DISK_WITHOUT_SPARE,
+                    KILL_LEADER_DURING_REPLACEMENT,
+                    LONG_SUSPEND,
+                    RESTART_WITHOUT_DATABASE ->
+                    Reach.NODE;
+            case LONG_SUSPEND_ALL -> Reach.ALL_NODES;
+            case RESTART_PROXIES,
+                    RESTART_PROVIDERS_PROXY,
+                    LONG_KILL_PROVIDERS_PROXY,
+                    LONG_SUSPEND_PROVIDERS_PROXY,
+                    LONG_SUSPEND_PROXIES ->
+                    Reach.PROXY;
+            case CUT_ONE_WAY, CUT_BOTH_WAYS, CUT_ONE_LINK, FLAP, NARROW_LINK, LONG_CUT ->
+                    Reach.PARTITION;
+        };
     }
 
     boolean needsDatabase() {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,12 +24,17 @@ import java.util.zip.ZipFile;
  * round.
  */
 final class FaultRun implements AutoCloseable {
+    /** The time from the start of a fault to the deaths. The shortest fault lasts 2 s. */
+    private static final Duration DEATH_DELAY = Duration.ofSeconds(1);
+
     private final FaultCluster cluster;
     private final Random random;
     private final Duration settling;
+    private final int deathsPercent;
+    private final ListJudge lists = new ListJudge();
     private final Registrations registrations;
     private final Subscription subscription;
-    private final ProxiedServices proxied;
+    private final Providers providers;
     private final LinkedServer linked;
     private final Doctors doctors;
     private final List<Writers> earlier = new ArrayList<>();
@@ -39,39 +45,46 @@ final class FaultRun implements AutoCloseable {
             FaultKind fault,
             int acknowledged,
             Duration outage,
+            List<String> deaths,
             List<Promise.Violation> violations) {}
 
     /**
      * Starts the clients that live through all faults.
      *
      * @param settling time after the repair of a fault in which nodes and clients must agree
+     * @param deathsPercent share of the faults during which providers die
      */
-    FaultRun(FaultCluster cluster, Random random, Duration settling) {
+    FaultRun(FaultCluster cluster, Random random, Duration settling, int deathsPercent) {
         this.cluster = cluster;
         this.random = random;
         this.settling = settling;
+        this.deathsPercent = deathsPercent;
         this.doctors = new Doctors(cluster);
         this.linked = new LinkedServer(cluster);
-        this.registrations = new Registrations(cluster);
+        this.registrations = new Registrations(cluster, lists);
         this.subscription = new Subscription(cluster);
-        this.proxied = new ProxiedServices(cluster);
+        this.providers = new Providers(cluster, lists);
     }
 
     Round round(FaultKind fault) throws IOException, InterruptedException {
         String name = "round" + earlier.size();
         List<Promise.Violation> found = new ArrayList<>();
+        boolean hasDeaths = random.nextInt(100) < deathsPercent || fault == FaultKind.PROVIDERS_DIE;
+        if (hasDeaths) {
+            providers.awaitCalm(); // the deadlines depend only on the fault of this round
+        }
         registrations.register(name + "-leaving");
         Writers writers = new Writers(cluster, name);
         int acknowledged = 0;
         if (fault == FaultKind.REWIND_DATABASE) {
             // The database itself breaks the order of writes; what it loses must be set aside.
-            suffer(fault, name, writers);
+            suffer(fault, hasDeaths, name, writers);
             found.addAll(Loops.awaitNone(settling, () -> writers.lost(readSetAside())));
         } else {
             long seed = random.nextLong();
             try (SharedConfigs shared = new SharedConfigs(cluster, name, seed);
                     LockHolders holders = new LockHolders(cluster, name, seed)) {
-                suffer(fault, name, writers);
+                suffer(fault, hasDeaths, name, writers);
                 found.addAll(holders.judge(settling));
                 found.addAll(shared.judge(cluster, settling));
                 acknowledged = shared.acknowledged();
@@ -81,6 +94,12 @@ final class FaultRun implements AutoCloseable {
             if (fault.isSlowness()) {
                 found.addAll(writers.failedWrites());
             }
+        }
+        List<String> deaths = List.of();
+        if (hasDeaths) {
+            Providers.Replacement replacement = providers.replaceDead(settling);
+            deaths = replacement.deaths();
+            found.addAll(replacement.violations());
         }
         if (!earlier.isEmpty()) {
             Writers any = earlier.get(random.nextInt(earlier.size()));
@@ -100,14 +119,18 @@ final class FaultRun implements AutoCloseable {
                             return linked.disagreements();
                         }));
         found.addAll(doctors.judge(settling));
-        found.addAll(registrations.drainMissing());
         found.addAll(subscription.drainMissing());
-        found.addAll(proxied.drainMissing());
+        found.addAll(lists.drain());
         return new Round(
-                fault, acknowledged + writers.acknowledged(), writers.longestOutage(), found);
+                fault,
+                acknowledged + writers.acknowledged(),
+                writers.longestOutage(),
+                deaths,
+                found);
     }
 
-    private void suffer(FaultKind fault, String name, Writers writers) throws IOException {
+    private void suffer(FaultKind fault, boolean hasDeaths, String name, Writers writers)
+            throws IOException {
         try (Loops _ = linked.startChanges(earlier.size())) {
             writers.awaitProgress();
             var changes =
@@ -119,15 +142,35 @@ final class FaultRun implements AutoCloseable {
                             Thread::startVirtualThread);
             int leader = cluster.leader();
             writers.beginFault();
-            new Faults(cluster, doctors, random).inject(fault, leader);
+            inject(fault, leader, hasDeaths);
             if (fault == FaultKind.REWIND_DATABASE) {
                 acceptLossIfHeld();
             }
             cluster.awaitServing();
+            lists.endFault(Instant.now());
             changes.join();
             writers.awaitProgress();
         } finally {
             writers.stop();
+        }
+    }
+
+    private void inject(FaultKind fault, int leader, boolean hasDeaths) throws IOException {
+        Random victims = new Random(random.nextLong());
+        lists.beginFault(fault.reach());
+        var dying =
+                CompletableFuture.runAsync(
+                        () -> {
+                            if (hasDeaths) {
+                                Loops.pass(DEATH_DELAY);
+                                providers.loseSome(victims);
+                            }
+                        },
+                        Thread::startVirtualThread);
+        try {
+            new Faults(cluster, doctors, random).inject(fault, leader);
+        } finally {
+            dying.join();
         }
     }
 
@@ -188,7 +231,7 @@ final class FaultRun implements AutoCloseable {
 
     @Override
     public void close() {
-        proxied.close();
+        providers.close();
         subscription.close();
         registrations.close();
     }

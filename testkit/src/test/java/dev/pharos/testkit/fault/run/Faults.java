@@ -28,6 +28,12 @@ import java.util.stream.IntStream;
 record Faults(FaultCluster cluster, Doctors doctors, Random random) {
     static final Duration BRIEF = Duration.ofSeconds(2);
 
+    /**
+     * The time in which a Java client returns after a fault. It waits up to 5 s for its next
+     * heartbeat or connection, and a gRPC client needs up to 3 s more to register again.
+     */
+    static final Duration RECONNECT = Duration.ofSeconds(10);
+
     /** Longer than {@link Writers#KNOWN_AFTER}. */
     private static final Duration LONG = Duration.ofSeconds(8);
 
@@ -114,6 +120,7 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
                 cluster.providersProxy().kill();
                 watchLostProviders();
                 cluster.providersProxy().restart();
+                Loops.pass(RECONNECT);
             }
             case LONG_SUSPEND_PROVIDERS_PROXY -> suspendProxies(List.of(cluster.providersProxy()));
             case LONG_SUSPEND_PROXIES -> suspendProxies(cluster.proxies());
@@ -122,9 +129,10 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
                 cluster.nodes().forEach(NodeProcess::freeze);
                 Loops.pass(BEYOND_GRACE);
                 cluster.nodes().forEach(NodeProcess::thaw);
-                Loops.pass(LONG); // the clients reconnect
+                Loops.pass(RECONNECT);
             }
             case LONG_CUT -> isolate(victim, true, true, BEYOND_GRACE);
+            case PROVIDERS_DIE -> Loops.pass(BRIEF); // FaultRun lets them die
             case RESTART_WITHOUT_DATABASE -> new DoubleFaults(this).restartWithoutDatabase(victim);
             case KILL_DATABASE -> {
                 cluster.database().kill();
@@ -216,13 +224,14 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
         proxies.forEach(NginxProxy::kill);
         Loops.pass(BRIEF);
         proxies.forEach(NginxProxy::restart);
-        Loops.pass(LONG); // the clients reconnect
+        Loops.pass(RECONNECT);
     }
 
     private void suspendProxies(List<NginxProxy> proxies) {
         proxies.forEach(NginxProxy::freeze);
         watchLostProviders();
         proxies.forEach(NginxProxy::thaw);
+        Loops.pass(RECONNECT);
     }
 
     private void watchLostProviders() {

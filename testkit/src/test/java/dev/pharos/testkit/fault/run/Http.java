@@ -11,6 +11,9 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** HTTP calls of clients that go on when a node does not answer. */
 final class Http implements AutoCloseable {
@@ -57,6 +60,21 @@ final class Http implements AutoCloseable {
                                 JsonReader.members(answer.body()).elements("hosts").stream()
                                         .map(JsonValue.Members.class::cast)
                                         .toList());
+    }
+
+    /** Returns the healthy instances that a node lists; empty if it does not answer. */
+    Optional<Set<String>> healthyAddresses(NodeProcess node, String service, Duration timeout) {
+        return instances(node, service, timeout)
+                .map(
+                        all ->
+                                all.stream()
+                                        .filter(one -> one.isTrue("healthy"))
+                                        .map(Http::address)
+                                        .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    private static String address(JsonValue.Members instance) {
+        return instance.text("ip").orElseThrow() + ":" + instance.number("port").orElseThrow();
     }
 
     @Override

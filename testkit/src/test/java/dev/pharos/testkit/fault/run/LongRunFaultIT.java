@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /**
  * Runs all faults with each store. {@code -Dminutes=} sets the duration, {@code -Dseed=} repeats
  * the choice of faults and nodes, {@code -Dfault=} selects kinds, and {@code -Ddatabase=} selects
- * one database.
+ * one database. {@code -Ddeaths=} sets the percentage of the faults during which providers die.
  */
 @Tag("all")
 @ResourceLock("cut cables")
@@ -41,6 +41,7 @@ final class LongRunFaultIT {
     private static final int LEADER_KILLS = 8;
 
     private final long seed = Long.getLong("seed", 1);
+    private final int deathsPercent = Integer.getInteger("deaths", 25);
     private final Random random = new Random(seed);
     private final List<FaultRun.Round> rounds = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
@@ -77,7 +78,7 @@ final class LongRunFaultIT {
             return;
         }
         try (FaultCluster cluster = FaultCluster.start(folder, store, List.of());
-                FaultRun run = new FaultRun(cluster, random, SETTLING)) {
+                FaultRun run = new FaultRun(cluster, random, SETTLING, deathsPercent)) {
             for (long end = System.nanoTime() + time.toNanos(); System.nanoTime() < end; ) {
                 FaultKind kind = takeNext(store);
                 log(store + " " + kind);
@@ -128,6 +129,9 @@ final class LongRunFaultIT {
                         + " outage="
                         + round.outage().toMillis()
                         + " ms");
+        for (String death : round.deaths()) {
+            log("  " + death);
+        }
         for (Promise.Violation one : round.violations()) {
             log("  " + one);
         }

@@ -2,6 +2,7 @@ package dev.pharos.testkit.fault.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.testkit.repository.Repository;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,18 +10,34 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Shows that the judge can fail: for each promise, nodes with a bug that breaks it are caught. */
 final class PlantedBugFaultIT {
     private static final Path FOLDER = Path.of("target", "planted");
     private static final int ROUNDS_MAX = 8;
 
-    /** The method that is emptied, and the fault that brings that to light. */
-    private record Bug(String method, FaultKind fault) {}
+    /**
+     * A bug, and the fault that brings it to light.
+     *
+     * @param change a method that is emptied, or a harmful setting as {@code key=value}
+     */
+    private record Bug(String change, FaultKind fault) {
+        boolean isSetting() {
+            return change.contains("=");
+        }
+
+        List<String> flags() {
+            return isSetting()
+                    ? List.of("-D" + change)
+                    : PlantedBug.flags("dev.pharos." + change, FOLDER);
+        }
+    }
 
     private static Bug bugAgainst(Promise promise) {
         return switch (promise) {
@@ -37,8 +54,10 @@ final class PlantedBugFaultIT {
                     new Bug(
                             "server.service.config.ConfigListenService.findDiffering",
                             FaultKind.KILL_LEADER);
-            case LIVE_INSTANCES_STAY ->
-                    new Bug("core.contact.LossCensus.count", FaultKind.RESTART_PROVIDERS_PROXY);
+            case DEAD_INSTANCES_GO ->
+                    new Bug("pharos.grpc.idle-check-after=1h", FaultKind.PROVIDERS_DIE);
+            case NO_EMPTY_SERVICE, LIVE_INSTANCES_STAY ->
+                    new Bug("pharos.registry.unconfirmed-max=0", FaultKind.RESTART_PROVIDERS_PROXY);
             case DEREGISTERED_INSTANCES_GO ->
                     new Bug("core.naming.EphemeralServices.withdraw", FaultKind.SLOW_DISK);
             case ONE_HOLDER -> new Bug("core.lock.LockState.isFreeFor", FaultKind.KILL_LEADER);
@@ -53,31 +72,43 @@ final class PlantedBugFaultIT {
         };
     }
 
-    /** Fails at once when a method is renamed, because the long test runs only with --all. */
+    /** Fails at once after a renaming, because the long test runs only with --all. */
     @ParameterizedTest
     @EnumSource
-    void namesAMethodThatExists(Promise promise) throws Exception {
-        String method = "dev.pharos." + bugAgainst(promise).method;
+    void namesAMethodOrSettingThatExists(Promise promise) throws Exception {
+        Bug bug = bugAgainst(promise);
+        if (bug.isSetting()) {
+            assertThat(Repository.top().resolve("docs/settings.md"))
+                    .content()
+                    .contains("\n| `" + bug.change.split("=")[0] + "` |");
+            return;
+        }
+        String method = "dev.pharos." + bug.change;
         int dot = method.lastIndexOf('.');
         assertThat(Class.forName(method.substring(0, dot)).getDeclaredMethods())
                 .extracting(Method::getName)
                 .contains(method.substring(dot + 1));
     }
 
+    /** Returns all promises, or the promises that match {@code -Dpromise=}. */
+    static Stream<Promise> selected() {
+        String pattern = System.getProperty("promise", ".*");
+        return Stream.of(Promise.values()).filter(promise -> promise.name().matches(pattern));
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("selected")
     @Tag("all")
     @ResourceLock("cut cables")
     void catchesABugAgainst(Promise promise) throws Exception {
         Bug bug = bugAgainst(promise);
-        List<String> flags = PlantedBug.flags("dev.pharos." + bug.method, FOLDER);
         Set<Promise> broken = EnumSet.noneOf(Promise.class);
         try (FaultCluster cluster =
                         FaultCluster.start(
                                 FOLDER.resolve(promise.name()),
                                 FaultCluster.Store.DATA_FOLDER,
-                                flags);
-                FaultRun run = new FaultRun(cluster, new Random(1), Duration.ofSeconds(10))) {
+                                bug.flags());
+                FaultRun run = new FaultRun(cluster, new Random(1), Duration.ofSeconds(10), 0)) {
             for (int i = 0; i < ROUNDS_MAX && !broken.contains(promise); i++) {
                 run.round(bug.fault).violations().forEach(one -> broken.add(one.promise()));
             }

@@ -9,11 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * HTTP clients with heartbeats, which take the next node when one does not answer, and readers of
@@ -27,13 +23,15 @@ final class Registrations implements AutoCloseable {
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
     private final FaultCluster cluster;
+    private final ListJudge judge;
     private final Loops loops = new Loops();
-    private final Queue<Promise.Violation> missing = new ConcurrentLinkedQueue<>();
 
-    Registrations(FaultCluster cluster) {
+    Registrations(FaultCluster cluster, ListJudge judge) {
         this.cluster = cluster;
+        this.judge = judge;
         IPS.forEach(ip -> cluster.listen(ip, 80));
         register(STEADY);
+        IPS.forEach(ip -> judge.expect(STEADY, ip + ":80", Instant.now()));
         for (int i = 0; i < IPS.size(); i++) {
             int first = i;
             loops.start(BEAT, number -> beat(first + number, IPS.get(first)));
@@ -106,29 +104,10 @@ final class Registrations implements AutoCloseable {
     }
 
     private void read(NodeProcess node) {
+        Instant time = Instant.now();
         cluster.http()
-                .instances(node, STEADY, ANSWER)
-                .map(
-                        all ->
-                                all.stream()
-                                        .filter(one -> one.isTrue("healthy"))
-                                        .map(one -> one.text("ip").orElseThrow())
-                                        .toList())
-                .filter(healthy -> !healthy.containsAll(IPS))
-                .ifPresent(
-                        healthy ->
-                                missing.add(
-                                        Promise.LIVE_INSTANCES_STAY.broken(
-                                                Instant.now()
-                                                        + " "
-                                                        + node.address()
-                                                        + " lists as healthy only "
-                                                        + healthy)));
-    }
-
-    /** Returns the lists since the last call in which a live instance was missing or unhealthy. */
-    List<Promise.Violation> drainMissing() {
-        return Stream.generate(missing::poll).takeWhile(Objects::nonNull).toList();
+                .healthyAddresses(node, STEADY, ANSWER)
+                .ifPresent(listed -> judge.checkLiving(node.address(), STEADY, listed, time));
     }
 
     /** Returns the nodes that do not show the service empty. */

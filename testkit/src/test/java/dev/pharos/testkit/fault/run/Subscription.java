@@ -4,9 +4,7 @@ import dev.pharos.testkit.client.ClientProcess;
 import dev.pharos.testkit.client.ClientRelease;
 import dev.pharos.testkit.client.ClientWorkspace;
 import dev.pharos.testkit.client.SeenInstance;
-import dev.pharos.testkit.cluster.NodeProcess;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Two official clients 2.5 that know all nodes: one provides an instance that stays and one that
@@ -38,10 +36,9 @@ final class Subscription implements AutoCloseable {
     }
 
     private static ClientProcess open(FaultCluster cluster, String name) {
-        String nodes =
-                cluster.nodes().stream().map(NodeProcess::address).collect(Collectors.joining(","));
         return ClientProcess.start(
-                        ClientRelease.NACOS_2_5, ClientWorkspace.at(nodes, cluster.folder(), name))
+                        ClientRelease.NACOS_2_5,
+                        ClientWorkspace.at(cluster.addresses(), cluster.folder(), name))
                 .open();
     }
 
@@ -75,7 +72,7 @@ final class Subscription implements AutoCloseable {
                 .filter(List::isEmpty)
                 .map(
                         _ ->
-                                Promise.LIVE_INSTANCES_STAY.broken(
+                                Promise.NO_EMPTY_SERVICE.broken(
                                         "the subscriber received a list without the instance"))
                 .toList();
     }

@@ -1,0 +1,19 @@
+package dev.pharos.testkit.fault.run;
+
+/** How a fault affects the contact between providers and nodes. It selects the promises. */
+enum Reach {
+    /** Every provider stays in contact with its node. */
+    NONE,
+
+    /** Nodes fail, pause, or send their clients to other nodes. */
+    NODE,
+
+    /** All nodes pause for so long that every provider loses contact. */
+    ALL_NODES,
+
+    /** The providers behind the proxy lose contact. */
+    PROXY,
+
+    /** Nodes lose contact with each other. Only such a fault may hide a living provider. */
+    PARTITION
+}
