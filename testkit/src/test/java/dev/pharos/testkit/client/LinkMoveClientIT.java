@@ -92,6 +92,7 @@ final class LinkMoveClientIT {
             if (example == Example.SPRING_CLOUD) {
                 return List.of(
                         setting,
+                        "spring.cloud.loadbalancer.cache.enabled=true", // the example turns it off
                         "server.port=" + port,
                         "spring.cloud.nacos.server-addr=" + server,
                         "spring.cloud.nacos.discovery.namespace=" + namespace,
