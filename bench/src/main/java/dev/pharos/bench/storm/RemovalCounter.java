@@ -44,7 +44,7 @@ final class RemovalCounter {
         }
         int service = (int) ResponseBytes.numberAfter(message, PREFIX);
         for (int client = service; client < services * StormClient.INSTANCES; client += services) {
-            if (!ResponseBytes.contains(message, '"' + StormPorts.ip(client) + '"')) {
+            if (!ResponseBytes.contains(message, '"' + StormClient.ip(client) + '"')) {
                 removed.add(client);
             }
         }

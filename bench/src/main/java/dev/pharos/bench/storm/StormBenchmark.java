@@ -24,10 +24,10 @@ public final class StormBenchmark {
     private static final int CURRENT_SECONDS_MAX = 300;
 
     /**
-     * Nodes drop the instances of clients that have not returned after 30 s, or 10 s after the last
+     * Nodes drop the instances of clients that have not returned after 40 s, or 10 s after the last
      * return.
      */
-    private static final int WATCH_SECONDS = 35;
+    private static final int WATCH_SECONDS = 45;
 
     /** Clients that start in each tenth of a second, before the storm. */
     private static final int STARTING = 50;
@@ -49,7 +49,7 @@ public final class StormBenchmark {
         try (PharosNodes nodes = new PharosNodes(loops, arguments[0], Path.of(arguments[1]))) {
             ResultPrinter.print("load average before: %s", List.of(ProcessStats.loadAverage()));
             int clients = Integer.parseInt(arguments[2]);
-            StormPorts.start(clients);
+
             nodes.startAll();
             List<NginxProxy> proxies =
                     arguments[3].equals("proxy")

@@ -24,6 +24,7 @@ final class StormClient implements Runnable {
     static final String SHARED = "storm";
 
     static final int INSTANCES = 10;
+    private static final int PORT = 18_080;
     private static final int SUBSCRIPTIONS = 10;
     private static final long CHECK_SECONDS = 5;
     private static final long PAUSE_STEP_MILLIS = 100;
@@ -55,6 +56,11 @@ final class StormClient implements Runnable {
     /** Returns the name of a service, and of the configuration that goes with it. */
     private String name(int index) {
         return SHARED + "-" + index % services;
+    }
+
+    /** Returns the loopback address of a client's instance. */
+    static String ip(int client) {
+        return "127.6." + client / 250 + "." + (client % 250 + 1);
     }
 
     /** Returns whether the client is registered, and has complete lists and this shared content. */
@@ -98,10 +104,7 @@ final class StormClient implements Runnable {
         CompletableFuture<Void> ended = connection.ended().toCompletableFuture();
         var _ = ended.thenRun(events::release);
         try {
-            insist(
-                    connection,
-                    EncodedRequests.register(
-                            name(number), StormPorts.ip(number), StormPorts.PORT, 0));
+            insist(connection, EncodedRequests.register(name(number), ip(number), PORT, 0));
             for (int i = 1; i <= SUBSCRIPTIONS; i++) {
                 check(insist(connection, EncodedRequests.subscribe(name(number + i))));
             }

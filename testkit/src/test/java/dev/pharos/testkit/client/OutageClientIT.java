@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.pharos.testkit.cluster.LoopbackRelay;
 import dev.pharos.testkit.cluster.NginxProxy;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeNetwork;
@@ -118,7 +117,8 @@ final class OutageClientIT {
         judge("both proxies hang", () -> hang(both));
         judge("the providers' proxy hangs", () -> hang(List.of(providersProxy)));
         judge("all nodes pause", this::pauseNodes);
-        judge("the leader loses its peers", this::cutOffLeader);
+        // A partition may hide a living provider, but it must empty no service.
+        judge("the leader loses its peers", 1, this::cutOffLeader);
 
         assertThat(failures).as("the logs are in %s", FOLDER).isEmpty();
         // A consumer that had lost its subscription would have missed nothing either.
@@ -145,16 +145,14 @@ final class OutageClientIT {
                 new ArrayList<>(List.of("NACOS_ADDRESS=" + proxy.address(), "call.interval=100ms"));
         if (example == Example.SPRING_CLOUD) {
             String ip = "127.0.5." + number;
-            for (int place = 0; place < network.size(); place++) {
-                closing.push(new LoopbackRelay(network, place, ip, port)::close);
-            }
+
             properties.add("server.address=" + ip);
             properties.add("server.port=" + port);
             properties.add("spring.cloud.nacos.discovery.ip=" + ip);
             // The cache keeps a list for 35 seconds, which would hide most empty lists.
             properties.add("spring.cloud.loadbalancer.cache.enabled=false");
         } else {
-            // The nodes cannot probe this port, because they cannot resolve Dubbo's host name.
+
             properties.add("dubbo.protocol.port=" + port);
             properties.add("dubbo.consumer.retries=0");
             properties.add("dubbo.json-framework.prefer=fastjson2");
@@ -168,7 +166,7 @@ final class OutageClientIT {
     }
 
     private void startService(ClientRelease sdk) {
-        WatchedService service = new WatchedService(sdk, network, FOLDER, consumersProxy.address());
+        WatchedService service = new WatchedService(sdk, FOLDER, consumersProxy.address());
         closing.push(service::close);
         for (int i = 0; i < PROVIDERS; i++) {
             service.addProvider(providersProxy.address());
@@ -178,6 +176,10 @@ final class OutageClientIT {
     }
 
     private void judge(String name, Runnable fault) {
+        judge(name, PROVIDERS, fault);
+    }
+
+    private void judge(String name, int required, Runnable fault) {
         System.out.println(Instant.now() + " " + name);
         fault.run();
         pass(RECOVERY);
@@ -194,7 +196,7 @@ final class OutageClientIT {
                             "  %s: %d calls, %d failed%n", example, calls.size(), failed.size());
                     failed.stream().limit(1).forEach(call -> found.add(example + ": " + call));
                 });
-        services.forEach(service -> found.addAll(service.drainMissing()));
+        services.forEach(service -> found.addAll(service.drainShorterThan(required)));
         for (String failure : found) {
             System.out.println("  " + failure);
             failures.add(name + ": " + failure);

@@ -184,7 +184,7 @@ final class RefusalsClientIT {
 
         @Override
         public void before() throws IOException {
-            closing.push(ProviderPort.open("127.0.0.1", port)::close);
+
             client =
                     ClientProcess.start(
                             sdk, ClientWorkspace.at(node.address(), folder, sdk.name()));

@@ -1,7 +1,5 @@
 package dev.pharos.testkit.client;
 
-import dev.pharos.testkit.cluster.LoopbackRelay;
-import dev.pharos.testkit.cluster.NodeNetwork;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -18,7 +16,7 @@ public final class WatchedService implements AutoCloseable {
     private static final int PORT = 8080;
 
     private final ClientRelease release;
-    private final NodeNetwork network;
+
     private final Path folder;
     private final String service;
     private final ClientProcess consumer;
@@ -26,9 +24,9 @@ public final class WatchedService implements AutoCloseable {
     private final Deque<Runnable> closing = new ArrayDeque<>();
 
     /** Starts the process of the consumer, which connects to {@code server}. */
-    public WatchedService(ClientRelease release, NodeNetwork network, Path folder, String server) {
+    public WatchedService(ClientRelease release, Path folder, String server) {
         this.release = release;
-        this.network = network;
+
         this.folder = folder;
         this.service = release.name().toLowerCase(Locale.ROOT);
         this.consumer = start(server, "consumer");
@@ -42,13 +40,11 @@ public final class WatchedService implements AutoCloseable {
         return client;
     }
 
-    /** Starts a provider at a new IP address. Its port accepts connections from every node. */
+    /** Starts a provider at a new IP address. */
     public void addProvider(String server) {
         int number = addresses.size() + 1;
         String ip = "127.5." + release.ordinal() + "." + number;
-        for (int place = 0; place < network.size(); place++) {
-            closing.push(new ProviderPort(LoopbackRelay.listen(network, place, ip, PORT))::close);
-        }
+
         ClientProcess provider = start(server, "provider" + number);
         provider.call("open", "what", "naming");
         provider.call("register", "service", service, "ip", ip, "port", String.valueOf(PORT));
@@ -67,11 +63,11 @@ public final class WatchedService implements AutoCloseable {
         consumer.expectInstances(service, seen -> callable(seen).equals(addresses));
     }
 
-    /** Describes each list since the last call in which a provider was missing or unhealthy. */
-    public List<String> drainMissing() {
+    /** Describes each list since the last call that had fewer healthy providers than required. */
+    public List<String> drainShorterThan(int required) {
         return consumer.drainInstances(service).stream()
                 .map(WatchedService::callable)
-                .filter(seen -> !seen.containsAll(addresses))
+                .filter(seen -> seen.size() < required)
                 .map(seen -> "the consumer with " + release.title() + " had only " + seen)
                 .toList();
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.service.encryption.KeyFile;
-import dev.pharos.testkit.client.ProviderPort;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.LoopbackRelay;
 import dev.pharos.testkit.cluster.NginxProxy;
@@ -203,20 +202,6 @@ final class FaultCluster implements AutoCloseable {
 
     NginxProxy consumersProxy() {
         return proxies.getLast();
-    }
-
-    /**
-     * Accepts the connections of all nodes at the loopback address of a living instance. Returns a
-     * task that closes the port.
-     */
-    Runnable listen(String ip, int port) {
-        List<ProviderPort> ports = new ArrayList<>();
-        for (int place = 0; place < network.size(); place++) {
-            ports.add(new ProviderPort(LoopbackRelay.listen(network, place, ip, port)));
-        }
-        Runnable close = () -> ports.forEach(ProviderPort::close);
-        closing.push(close::run);
-        return close;
     }
 
     SmallDisk disk(int place) {

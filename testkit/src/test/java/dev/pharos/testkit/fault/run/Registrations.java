@@ -29,7 +29,7 @@ final class Registrations implements AutoCloseable {
     Registrations(FaultCluster cluster, ListJudge judge) {
         this.cluster = cluster;
         this.judge = judge;
-        IPS.forEach(ip -> cluster.listen(ip, 80));
+
         register(STEADY);
         IPS.forEach(ip -> judge.expect(STEADY, ip + ":80", Instant.now()));
         for (int i = 0; i < IPS.size(); i++) {

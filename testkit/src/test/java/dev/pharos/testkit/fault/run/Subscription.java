@@ -15,16 +15,13 @@ final class Subscription implements AutoCloseable {
     static final String MOVING = "moving";
     private static final String IP = "127.0.3.1";
 
-    private final FaultCluster cluster;
     private final ClientProcess provider;
     private final ClientProcess subscriber;
     private int port = 1;
-    private Runnable closeMovingPort = () -> {};
+
     private List<SeenInstance> lastSeen = List.of();
 
     Subscription(FaultCluster cluster) {
-        this.cluster = cluster;
-        cluster.listen(IP, port);
         this.provider = open(cluster, "provider");
         this.subscriber = open(cluster, "subscriber");
         register(STAYING);
@@ -46,15 +43,10 @@ final class Subscription implements AutoCloseable {
         provider.call("register", "service", service, "ip", IP, "port", String.valueOf(port));
     }
 
-    /**
-     * Replaces the moving instance by an instance at another port. Closes the old port, so that the
-     * old instance does not look alive.
-     */
+    /** Replaces the moving instance by an instance at another port. */
     void move() {
-        Runnable closeOldPort = closeMovingPort;
-        closeMovingPort = cluster.listen(IP, ++port);
+        port++;
         register(MOVING);
-        closeOldPort.run();
     }
 
     /**
