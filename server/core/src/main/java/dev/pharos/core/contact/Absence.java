@@ -4,20 +4,19 @@ package dev.pharos.core.contact;
  * The absence of one client. It decides what a {@link Witness} proves about that client.
  *
  * @param sinceMillis the start of the absence
- * @param missedMillis the time from which a fault would have silenced other providers too. Earlier
- *     contacts prove nothing.
+ * @param evidenceFromMillis the time from which a fault would have silenced other providers too.
+ *     Earlier contacts prove nothing.
  * @param lastReturnMillis the latest return of a provider that was lost together with this client
  */
 public record Absence(
         String path,
         LossCause cause,
         long sinceMillis,
-        long missedMillis,
+        long evidenceFromMillis,
         ReturnTime returnTime,
         long lastReturnMillis) {
-
     /** Returns whether the client would be back by now, if it were on the path of this witness. */
-    public boolean isOutlastedBy(Witness witness) {
+    public boolean provesPathWorks(Witness witness) {
         return isHeard(witness) && (wasUndisturbed(witness) || hasWaitedOutReturn(witness));
     }
 
@@ -35,12 +34,12 @@ public record Absence(
      * Returns whether an instance of the client's service counts as in contact. If that instance
      * may have suffered the same fault, the client first gets its time to return.
      */
-    public boolean isReplacedBy(Witness sibling) {
+    public boolean countsAsInContact(Witness sibling) {
         boolean mayShareFault =
                 sibling.hasReturned() || sibling.path().isEmpty() || sibling.path().equals(path);
         // The grace period was the time to return for the clients of an unreachable node.
         return mayShareFault && cause != LossCause.NODE_UNREACHABLE
-                ? isOutlastedBy(sibling)
+                ? provesPathWorks(sibling)
                 : isHeard(sibling);
     }
 
@@ -52,13 +51,20 @@ public record Absence(
         return Math.max(startMillis, lastReturnMillis) + returnTime.millis();
     }
 
+    /**
+     * Returns whether the client has had its time to return, counted from the start of its absence.
+     */
+    public boolean hasHadReturnTime(long nowMillis) {
+        return nowMillis >= returnEndMillis(sinceMillis);
+    }
+
     private boolean isHeard(Witness witness) {
-        return witness.heardMillis() >= missedMillis;
+        return witness.heardMillis() >= evidenceFromMillis;
     }
 
     private boolean wasUndisturbed(Witness witness) {
         // A busy node notices a close late, when other clients have already returned.
-        long marginMillis = witness.hasReturned() ? ReturnTime.STANDARD.millis() : 0;
+        long marginMillis = witness.hasReturned() ? Returns.TOGETHER_MILLIS : 0;
         return witness.sinceMillis() + marginMillis <= sinceMillis
                 && !(cause.isClose() && witness.sendsHeartbeats());
     }

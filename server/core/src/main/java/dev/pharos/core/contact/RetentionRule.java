@@ -2,8 +2,8 @@ package dev.pharos.core.contact;
 
 /**
  * Decides how long an instance stays listed after the contact with its client is lost. An instance
- * leaves when other providers prove that it is dead or not needed. Missing evidence never removes
- * an instance, so a slow node can only delay a removal. Decision 0038 gives the reasons.
+ * leaves when other providers prove that it is dead or not needed. Missing evidence only delays a
+ * removal, so no node waits for its peers. Decision 0038 gives the reasons.
  *
  * @param maxMillis the longest time that an instance stays beyond its usual timeout, or 0 to turn
  *     that protection off
@@ -13,7 +13,7 @@ public record RetentionRule(long maxMillis, long graceMillis) {
     /** The time in which a failing proxy closes all its connections. */
     public static final long CLOSING_MILLIS = 400;
 
-    /** How long the evidence from other nodes may take. */
+    /** How long news from other nodes may take: an answer, a report of a loss, or a return. */
     public static final long ANSWER_MILLIS = 2_000;
 
     /** A lost instance is not needed if one in this many instances is in contact. */
@@ -24,12 +24,13 @@ public record RetentionRule(long maxMillis, long graceMillis) {
     }
 
     /**
-     * Returns when the clients of a failed node have had their time to return. That is a third
-     * longer than the grace period, because only the failed node knew which of its clients use a
-     * slow SDK.
+     * Returns when the clients of a failed node have had their time to return. That is up to a
+     * third longer than the grace period, because only the failed node knew which of its clients
+     * use a slow SDK.
      */
     public long afterGraceMillis(long startMillis, long graceEndMillis) {
-        return graceEndMillis + (isProtecting() ? (graceEndMillis - startMillis) / 3 : 0);
+        return graceEndMillis
+                + (isProtecting() ? Math.min(graceEndMillis - startMillis, graceMillis) / 3 : 0);
     }
 
     /** Works like {@link #afterGraceMillis(long, long)}, with the grace period after a restart. */

@@ -11,6 +11,8 @@ public enum ReturnTime {
     /** The Python SDK 3.2 registers again on a timer of 30 s, and not when it reconnects. */
     PYTHON_GRPC(40_000);
 
+    static final ReturnTime LONGEST = PYTHON_GRPC;
+
     private final long millis;
 
     ReturnTime(long millis) {

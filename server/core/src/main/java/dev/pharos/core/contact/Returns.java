@@ -7,7 +7,7 @@ public final class Returns {
     private static final long SECOND_MILLIS = 1_000;
 
     /** Losses belong together if they begin at most this far apart. */
-    private static final long TOGETHER_SECONDS = ReturnTime.STANDARD.millis() / SECOND_MILLIS;
+    static final long TOGETHER_MILLIS = 10_000;
 
     private final TreeMap<Long, Long> latestByLossSecond = new TreeMap<>();
 
@@ -17,11 +17,14 @@ public final class Returns {
 
     /** Returns the latest return of a provider that was lost at about this time. */
     public long latest(long lostMillis) {
-        long second = second(lostMillis);
         long latest = Loss.NEVER;
         for (long at :
                 latestByLossSecond
-                        .subMap(second - TOGETHER_SECONDS, second + TOGETHER_SECONDS + 1)
+                        .subMap(
+                                second(lostMillis - TOGETHER_MILLIS),
+                                true,
+                                second(lostMillis + TOGETHER_MILLIS),
+                                true)
                         .values()) {
             latest = Math.max(latest, at);
         }
@@ -30,9 +33,7 @@ public final class Returns {
 
     /** Forgets the returns that no longer delay any verdict. */
     public void forgetOld(long nowMillis) {
-        latestByLossSecond
-                .values()
-                .removeIf(at -> at + ReturnTime.PYTHON_GRPC.millis() < nowMillis);
+        latestByLossSecond.values().removeIf(at -> at + ReturnTime.LONGEST.millis() < nowMillis);
     }
 
     private static long second(long millis) {

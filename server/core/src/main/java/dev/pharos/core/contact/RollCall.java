@@ -11,6 +11,11 @@ import java.util.List;
 public record RollCall(List<ServiceName> services, List<String> paths) {
     public static final RollCall NONE = new RollCall(List.of(), List.of());
 
+    /**
+     * The path that all HTTP clients count as sharing after a restart, which forgets their paths.
+     */
+    public static final String ALL_HEARTBEATS = "*";
+
     public RollCall {
         services = List.copyOf(services);
         paths = List.copyOf(paths);

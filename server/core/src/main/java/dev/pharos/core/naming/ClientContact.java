@@ -50,6 +50,9 @@ final class ClientContact {
     /** Whether the current contact began with a return after a loss. */
     boolean hasReturned;
 
+    /** Whether the connection has ended because this node asked the client to move. */
+    boolean wasMoved;
+
     CloseDetails close = CloseDetails.UNKNOWN;
 
     /** How the client has lost its connection or its node, or null if it has lost neither. */
@@ -93,6 +96,12 @@ final class ClientContact {
         hasReturned = true;
         hasProxy = false;
         hasBrokenWithOthers = false;
+    }
+
+    /** Continues the contact of an earlier connection, which has ended without a fault. */
+    void continueFrom(ClientContact earlier) {
+        sinceMillis = earlier.sinceMillis;
+        hasReturned = earlier.hasReturned;
     }
 
     /** Records a heartbeat or a registration. An empty path keeps the known path. */

@@ -97,6 +97,11 @@ final class ClientRegistration {
         return isInService() && !contact.isOneOff && findLoss(service, nowMillis) == null;
     }
 
+    /** Returns whether the client is reconnecting, and its time to return is still running. */
+    boolean isChangingNode() {
+        return isInService() && contact.hasLoss(LossCause.RECONNECTING) && contact.kept == null;
+    }
+
     Witness toWitness(ClientId client) {
         long heardMillis = sendsHeartbeats ? contact.lastContactMillis : Loss.NEVER;
         return new Witness(

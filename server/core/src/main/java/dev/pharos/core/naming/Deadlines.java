@@ -15,7 +15,7 @@ final class Deadlines {
     private final RetentionRule rule;
     private final Returns returns;
     private long listeningSinceMillis = Loss.NEVER;
-    private boolean hasSilentNode;
+    private int silentNodes;
 
     /** Until this time, a client that is lost here may be in contact with a silent node. */
     private long partitionEndMillis = Loss.NEVER;
@@ -30,16 +30,17 @@ final class Deadlines {
     }
 
     /**
-     * A node that is switched off for days must not delay removals for days, so this is bounded.
+     * Starts a window in which lost clients may be using a silent node. The window is limited, so
+     * that a node that is switched off for days does not delay removals for days.
      */
-    void recordSilentNode(boolean isSilent, long nowMillis) {
-        if (isSilent && !hasSilentNode) {
+    void recordSilentNodes(int count, long nowMillis) {
+        if (count > silentNodes) {
             partitionEndMillis = nowMillis + rule.maxMillis();
-        } else if (!isSilent) {
+        } else if (count == 0) {
             partitionEndMillis =
                     Math.min(partitionEndMillis, nowMillis + ReturnTime.STANDARD.millis());
         }
-        hasSilentNode = isSilent;
+        silentNodes = count;
     }
 
     boolean isPartitioned(long nowMillis) {
@@ -48,10 +49,13 @@ final class Deadlines {
 
     /**
      * Returns whether the client may be in contact with a node that this node cannot ask. A client
-     * whose connection has broken without a warning had no reason to move to such a node.
+     * whose connection has broken or timed out here was not on its way to another node.
      */
     boolean mayUseSilentNode(LostRegistration one, long nowMillis) {
-        return isPartitioned(nowMillis) && one.loss().cause() != LossCause.CONNECTION_BROKE;
+        LossCause cause = one.loss().cause();
+        return isPartitioned(nowMillis)
+                && cause != LossCause.CONNECTION_BROKE
+                && cause != LossCause.CONNECTION_TIMED_OUT;
     }
 
     long restartGraceEndMillis() {
@@ -59,23 +63,25 @@ final class Deadlines {
     }
 
     Absence absence(LostRegistration one) {
-
         return new Absence(
                 one.contact().path,
                 one.loss().cause(),
                 one.sinceMillis(),
-                missedMillis(one),
+                evidenceFromMillis(one),
                 one.contact().close.returnTime(),
                 returns.latest(one.sinceMillis()));
     }
 
-    private static long missedMillis(LostRegistration one) {
+    private static long evidenceFromMillis(LostRegistration one) {
         long lossMillis = one.loss().sinceMillis();
         return switch (one.loss().cause()) {
             case NO_HEARTBEAT -> one.contact().overdueMillis(one.policy());
             case CONNECTION_BROKE, RECONNECTING -> lossMillis + RetentionRule.CLOSING_MILLIS;
-            // A health check was due in the first half of the silence.
-            case CONNECTION_TIMED_OUT -> (one.sinceMillis() + lossMillis) / 2;
+            // The liveness check went unanswered for about one interval of heartbeats.
+            case CONNECTION_TIMED_OUT ->
+                    Math.max(
+                            one.sinceMillis(),
+                            lossMillis - HeartbeatPolicy.DEFAULT.intervalMillis());
             case CONNECTION_SILENT, NODE_RESTARTED, NODE_AWAY, NODE_UNREACHABLE -> lossMillis;
         };
     }
@@ -85,7 +91,7 @@ final class Deadlines {
         long usualMillis =
                 switch (one.loss().cause()) {
                     case NO_HEARTBEAT -> heartbeatDueMillis(one);
-                    case CONNECTION_BROKE -> absence.missedMillis();
+                    case CONNECTION_BROKE -> absence.evidenceFromMillis();
                     case CONNECTION_TIMED_OUT -> lossMillis;
                     case RECONNECTING -> absence.returnEndMillis(lossMillis);
                     case NODE_RESTARTED ->
@@ -100,21 +106,21 @@ final class Deadlines {
                     // After their timeout, these become CONNECTION_TIMED_OUT and NODE_UNREACHABLE.
                     case CONNECTION_SILENT, NODE_AWAY -> Long.MAX_VALUE;
                 };
-        return wasLostUnheard(one)
+        return wasLostBeforeResume(one)
                 ? Math.max(usualMillis, absence.returnEndMillis(listeningSinceMillis))
                 : usualMillis;
     }
 
     /** Returns whether a gRPC client was lost before this node resumed from its last pause. */
-    boolean wasLostUnheard(LostRegistration one) {
+    boolean wasLostBeforeResume(LostRegistration one) {
         return !one.registration().sendsHeartbeats
                 && one.loss().cause() != LossCause.NODE_RESTARTED
                 && one.sinceMillis() < listeningSinceMillis;
     }
 
     /**
-     * Thousands of clients can need longer than the grace period, so this waits for their stream to
-     * end.
+     * Thousands of clients can outlast the grace period, so this waits until no more clients
+     * return.
      */
     private static long afterFailover(Absence absence, long graceEndMillis) {
         return Math.max(graceEndMillis, absence.lastReturnMillis() + RetentionRule.ANSWER_MILLIS);

@@ -146,6 +146,10 @@ public final class EphemeralServices {
         if (!lost.isEmpty() || service.isShared(registration)) {
             registration.contact.hasReturned = true;
         }
+        // A node that is cut off moves its clients again and again, and they keep coming back.
+        lost.stream()
+                .filter(orphan -> orphan.contact.wasMoved && orphan.isChangingNode())
+                .forEach(orphan -> registration.contact.continueFrom(orphan.contact));
     }
 
     /** Returns the registration of a client for a service. */
@@ -528,6 +532,7 @@ public final class EphemeralServices {
             withdraw(client, name, false);
         } else {
             registration.contact.close = disconnect.details();
+            registration.contact.wasMoved = disconnect.end() == ConnectionEnd.MOVED;
             setLoss(
                     service(name),
                     client,

@@ -80,9 +80,9 @@ public final class ExpiryCheck {
         deadlines.startListening(nowMillis);
     }
 
-    /** Records whether a node does not answer, although it may still be serving clients. */
-    public void recordSilentNode(boolean isSilent, long nowMillis) {
-        deadlines.recordSilentNode(isSilent, nowMillis);
+    /** Records how many nodes do not answer, although they may still be serving clients. */
+    public void recordSilentNodes(int count, long nowMillis) {
+        deadlines.recordSilentNodes(count, nowMillis);
     }
 
     /**
@@ -209,6 +209,7 @@ public final class ExpiryCheck {
     private RollCall judge(List<LostRegistration> inService, long nowMillis) {
         witnesses.index(nowMillis);
         var surroundings = new Surroundings(services.values(), inService, nowMillis);
+        inService.forEach(surroundings::noteProxy);
         var inquiry = new Inquiry(rule, deadlines, witnesses, surroundings, nowMillis);
         for (LostRegistration one : inService) {
             Verdict verdict = inquiry.judge(one);
@@ -250,7 +251,6 @@ public final class ExpiryCheck {
 
     /** Takes the instances out of service, and remembers why. */
     private void release(LostRegistration one, Verdict verdict, long nowMillis) {
-
         ClientContact contact = one.contact();
         ClientRegistration registration = one.registration();
         ClientId client = one.client();

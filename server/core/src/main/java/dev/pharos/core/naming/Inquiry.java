@@ -26,10 +26,7 @@ final class Inquiry {
     private final Set<ServiceName> askedServices = new LinkedHashSet<>();
     private final Set<String> askedPaths = new LinkedHashSet<>();
 
-    /** Saves repeated counts when a fault has hit thousands of instances of one service. */
-    private final Map<Count, Boolean> counts = new LinkedHashMap<>();
-
-    private record Count(ServiceName service, Absence absence) {}
+    private final Map<ServiceName, Siblings> siblings = new LinkedHashMap<>();
 
     Inquiry(
             RetentionRule rule,
@@ -45,10 +42,6 @@ final class Inquiry {
     }
 
     Verdict judge(LostRegistration one) {
-        ClientContact contact = one.contact();
-        // These facts last, even if the other providers leave or return through another proxy.
-        contact.hasProxy |= surroundings.isShared(contact.path);
-        contact.hasBrokenWithOthers |= surroundings.hasSeveralBrokenHere(contact.path);
         if (!one.isJudgedHere()) {
             return Verdict.NOT_DUE;
         }
@@ -57,22 +50,23 @@ final class Inquiry {
         Verdict verdict = rule.judge(new Case(one, absence), dueMillis, nowMillis);
         if (verdict.keepsListed() && nowMillis >= dueMillis) {
             askedServices.add(one.service().name);
-            askedPaths.add(contact.path);
+            askedPaths.add(one.path());
         }
         if (verdict == Verdict.KEEP) {
-            contact.kept = new SilentClient.Kept(reason(one), dueMillis + rule.maxMillis());
+            one.contact().kept = new SilentClient.Kept(reason(one), dueMillis + rule.maxMillis());
         }
         return verdict;
     }
 
-    /** Returns the roll call for the instances that only lack evidence to leave. */
+    /** Returns the roll call for the instances that are due, but are still listed. */
     RollCall rollCall() {
         askedPaths.remove("");
         return new RollCall(List.copyOf(askedServices), List.copyOf(askedPaths));
     }
 
     private Reason reason(LostRegistration one) {
-        if (deadlines.mayUseSilentNode(one, nowMillis)) {
+        if (deadlines.isPartitioned(nowMillis)
+                && one.loss().cause() != LossCause.CONNECTION_BROKE) {
             return Reason.NODE_UNREACHABLE;
         }
         return switch (one.loss().cause()) {
@@ -98,7 +92,7 @@ final class Inquiry {
         @Override
         public boolean hasClosedItself() {
             return lost.loss().cause() == LossCause.CONNECTION_BROKE
-                    && !deadlines.wasLostUnheard(lost)
+                    && !deadlines.wasLostBeforeResume(lost)
                     && isClosedFromOwnAddress();
         }
 
@@ -117,13 +111,13 @@ final class Inquiry {
             if (contact.isOneOff) {
                 return true;
             }
-            // A working path proves nothing about a client whose node is out of its reach.
+            // A working path proves nothing if the client's node is unreachable.
             if (!lost.registration().owned || deadlines.mayUseSilentNode(lost, nowMillis)) {
                 return false;
             }
             return isOnThisMachine()
                     || isClosedFromOwnAddress()
-                    || witnesses.on(contact.path).stream().anyMatch(this::provesPath);
+                    || witnesses.on(lost.path()).stream().anyMatch(this::provesPath);
         }
 
         /**
@@ -144,28 +138,25 @@ final class Inquiry {
             }
             // The proxy may have given up this node alone. Its connections to other nodes then
             // prove only that the client can return.
-            boolean mayBeDropped =
+            boolean mayHaveDroppedThisNode =
                     contact.hasBrokenWithOthers
                             && lost.loss().cause().isClose()
                             && !witnesses.isOwn(witness);
-            return absence.isOutlastedBy(witness)
-                    && (!mayBeDropped
-                            || witness.heardMillis()
-                                    >= absence.returnEndMillis(absence.sinceMillis()));
+            return absence.provesPathWorks(witness)
+                    && (!mayHaveDroppedThisNode || absence.hasHadReturnTime(witness.heardMillis()));
         }
 
         @Override
         public boolean isAddressTaken() {
-            // The same application may be returning, and may register its services one by one.
-            return surroundings.findTakeOverMillis(lost).stream()
-                    .anyMatch(since -> nowMillis >= absence.returnEndMillis(since));
+            return surroundings.isTakenOver(lost, absence, nowMillis);
         }
 
         @Override
         public boolean hasEnoughInContact() {
-            return counts.computeIfAbsent(
-                    new Count(lost.service().name, absence),
-                    _ -> witnesses.areEnough(lost.service(), absence, nowMillis));
+            return siblings.computeIfAbsent(
+                            lost.service().name,
+                            _ -> new Siblings(lost.service(), witnesses, nowMillis))
+                    .areEnough(absence, nowMillis);
         }
     }
 }

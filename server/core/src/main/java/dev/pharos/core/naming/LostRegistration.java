@@ -2,6 +2,7 @@ package dev.pharos.core.naming;
 
 import dev.pharos.core.contact.Loss;
 import dev.pharos.core.contact.LossCause;
+import dev.pharos.core.contact.RollCall;
 import dev.pharos.core.model.ClientId;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,7 +10,6 @@ import java.util.stream.Stream;
 /** A registration whose client is silent, or has lost its connection or its node. */
 record LostRegistration(
         ServiceState service, ClientId client, ClientRegistration registration, Loss loss) {
-
     ClientContact contact() {
         return registration.contact;
     }
@@ -21,6 +21,13 @@ record LostRegistration(
 
     HeartbeatPolicy policy() {
         return registration.policy(service);
+    }
+
+    /** Returns the path on which witnesses count, or an empty text if it is unknown. */
+    String path() {
+        return registration.sendsHeartbeats && contact().isRestored()
+                ? RollCall.ALL_HEARTBEATS
+                : contact().path;
     }
 
     /**

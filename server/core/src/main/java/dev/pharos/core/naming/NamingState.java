@@ -158,12 +158,11 @@ public final class NamingState {
      */
     public NamingState(long emptyServiceMillis, boolean removesExpired, RetentionRule rule) {
         this.emptyServiceMillis = emptyServiceMillis;
-
         this.ephemeralServices = new EphemeralServices(services, changed, total, rule);
         this.expiry = new ExpiryCheck(services, ephemeralServices, rule, removesExpired);
     }
 
-    /** Creates an empty state that keeps no instance beyond its usual timeout of 30 s or less. */
+    /** Creates an empty state without protection, and with a grace period of 30 s. */
     public NamingState(long emptyServiceMillis, boolean removesExpired) {
         this(
                 emptyServiceMillis,

@@ -19,7 +19,6 @@ public record UnconfirmedInstance(
         long sinceMillis,
         long untilMillis,
         Optional<String> proxy) {
-
     /** What has happened. Reasons are sent to other nodes by name, so do not rename them. */
     public enum Reason {
         /** The connection of the client has ended without a goodbye. */

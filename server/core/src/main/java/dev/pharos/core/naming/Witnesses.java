@@ -1,6 +1,5 @@
 package dev.pharos.core.naming;
 
-import dev.pharos.core.contact.Absence;
 import dev.pharos.core.contact.RetentionRule;
 import dev.pharos.core.contact.RollCall;
 import dev.pharos.core.contact.Witness;
@@ -14,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 public final class Witnesses {
     /** One witness proves that a path works. Some more are asked, because a few may be frozen. */
     private static final int PER_PATH_MAX = 8;
+
+    private static final Comparator<Witness> BY_AGE =
+            Comparator.comparingLong(Witness::sinceMillis);
 
     private final SizedMap<ServiceName, ServiceState> services;
     private List<Witness> own = List.of();
@@ -51,7 +54,10 @@ public final class Witnesses {
             boolean isAsked = asked.contains(service.name);
             service.ephemeral.forEach(
                     (client, one) -> {
-                        boolean isOnPath = paths.contains(one.contact.path);
+                        boolean isOnPath =
+                                paths.contains(one.contact.path)
+                                        || (one.sendsHeartbeats
+                                                && paths.contains(RollCall.ALL_HEARTBEATS));
                         if ((isAsked || isOnPath)
                                 && one.owned
                                 && one.isInContact(service, nowMillis)) {
@@ -78,7 +84,7 @@ public final class Witnesses {
         Map<String, List<Witness>> oldest = new LinkedHashMap<>();
         witnesses
                 .filter(one -> !one.path().isEmpty())
-                .sorted(Comparator.comparingLong(Witness::sinceMillis))
+                .sorted(BY_AGE)
                 .forEach(
                         one ->
                                 addIfNeeded(
@@ -115,6 +121,7 @@ public final class Witnesses {
     void clear() {
         own = List.of();
         ofPeers.clear();
+        hasOlderPeer = false;
     }
 
     /** Prepares the answers for the queries of one expiry check. */
@@ -127,6 +134,13 @@ public final class Witnesses {
             byClient.put(one.client(), one);
             ownClients.add(one.client());
         }
+        byPath.put(
+                RollCall.ALL_HEARTBEATS,
+                byClient.values().stream()
+                        .filter(Witness::sendsHeartbeats)
+                        .sorted(BY_AGE)
+                        .limit(PER_PATH_MAX)
+                        .toList());
         if (hasOlderPeer) {
             presumeRemoteWitnesses(nowMillis);
         }
@@ -140,7 +154,10 @@ public final class Witnesses {
         }
     }
 
-    /** Older nodes report only their lost clients, so all their other clients count as heard. */
+    /**
+     * Older nodes report only their lost clients. So every remote client without a report counts as
+     * heard.
+     */
     private void presumeRemoteWitnesses(long nowMillis) {
         long heardMillis = nowMillis - RetentionRule.ANSWER_MILLIS;
         for (ServiceState service : services.values()) {
@@ -162,31 +179,7 @@ public final class Witnesses {
         return ownClients.contains(witness.client());
     }
 
-    /** Returns whether at least a third of a service's callable instances can take the calls. */
-    boolean areEnough(ServiceState service, Absence absence, long nowMillis) {
-        Set<Instance.Address> confirmed = new LinkedHashSet<>();
-        service.ephemeral.forEach(
-                (client, one) -> {
-                    if (one.isInContact(service, nowMillis) && replaces(client, one, absence)) {
-                        confirmed.addAll(one.addresses());
-                    }
-                });
-        int callable = 0;
-        int inContact = 0;
-        for (Instance instance : service.view().instances()) {
-            if (instance.isCallable()) {
-                callable++;
-                inContact +=
-                        !instance.ephemeral() || confirmed.contains(instance.address()) ? 1 : 0;
-            }
-        }
-        return inContact > 0 && RetentionRule.ENOUGH_ONE_IN * inContact >= callable;
-    }
-
-    private boolean replaces(ClientId client, ClientRegistration sibling, Absence absence) {
-        Witness witness = byClient.get(client);
-        // The copies of a link have no connection of their own.
-        return !sibling.sendsHeartbeats && sibling.contact.path.isEmpty()
-                || witness != null && absence.isReplacedBy(witness);
+    Optional<Witness> find(ClientId client) {
+        return Optional.ofNullable(byClient.get(client));
     }
 }

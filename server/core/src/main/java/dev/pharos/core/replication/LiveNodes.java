@@ -13,13 +13,10 @@ import java.util.TreeMap;
  * @param living the nodes that share the work of checking heartbeats. This node is normally
  *     included. It is left out if it can reach other nodes, but none of them can reach it.
  * @param complete whether this node and every other node can reach each other
- * @param hasSilentNode whether a node does not answer, although it may still be serving clients
+ * @param silentNodes how many nodes do not answer, although they may still be serving clients
  */
 public record LiveNodes(
-        NavigableMap<NodeId, Peer> peers,
-        List<NodeId> living,
-        boolean complete,
-        boolean hasSilentNode) {
+        NavigableMap<NodeId, Peer> peers, List<NodeId> living, boolean complete, int silentNodes) {
     /**
      * Whether a node is reachable. This decides whether the instances of its connected clients are
      * shown, hidden or removed.
@@ -62,7 +59,7 @@ public record LiveNodes(
 
     /** Returns the liveness as seen by a node that knows no other nodes. */
     public static LiveNodes alone(NodeId self) {
-        return new LiveNodes(new TreeMap<>(), List.of(self), true, false);
+        return new LiveNodes(new TreeMap<>(), List.of(self), true, 0);
     }
 
     /**

@@ -93,7 +93,7 @@ public final class ReplicatedNamingState {
     private final LinkedHashSet<RegistrationKey> outdated = new LinkedHashSet<>();
 
     private @Nullable NodeIncarnation incarnation;
-    private LiveNodes liveNodes = new LiveNodes(new TreeMap<>(), List.of(), true, false);
+    private LiveNodes liveNodes = new LiveNodes(new TreeMap<>(), List.of(), true, 0);
     private RendezvousHash owners = new RendezvousHash(List.of());
     private long addressesKnownMillis;
 
@@ -254,8 +254,8 @@ public final class ReplicatedNamingState {
      * back.
      *
      * <ul>
-     *   <li>An instance of a gRPC client is removed when the period ends, or when a new connection
-     *       registers its address.
+     *   <li>An instance of a gRPC client is judged when the period ends. It is removed earlier if a
+     *       new connection registers its address.
      *   <li>An instance that sends heartbeats is kept at least until the period ends.
      * </ul>
      *
@@ -403,10 +403,9 @@ public final class ReplicatedNamingState {
         boolean isLinked =
                 now.peers().values().stream().noneMatch(one -> one.presence() == Presence.HIDDEN);
         linkedMillis = isLinked ? Math.min(linkedMillis, atMillis) : Long.MAX_VALUE;
-
         LiveNodes earlier = liveNodes;
         liveNodes = now;
-        naming.expiry().recordSilentNode(now.hasSilentNode(), atMillis);
+        naming.expiry().recordSilentNodes(now.silentNodes(), atMillis);
         RendezvousHash nodes = new RendezvousHash(now.living());
         if (!nodes.equals(owners)) {
             owners = nodes;

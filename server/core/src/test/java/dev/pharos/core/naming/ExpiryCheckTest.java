@@ -46,6 +46,7 @@ final class ExpiryCheckTest {
     private final Set<ClientId> mute = new HashSet<>();
 
     private final List<Witness> ofPeer = new ArrayList<>();
+    private boolean hasOlderPeer;
     private long now = 1_000_000;
 
     @Test
@@ -264,6 +265,32 @@ final class ExpiryCheckTest {
     }
 
     @Test
+    void countsTheCopiesOfALinkOnlyAfterTheTimeToReturn() {
+        Instance copy =
+                Instance.at(ORDERS, "x", 80).withMetadata(Map.of(CopyMark.ORIGIN_KEY, "other"));
+        state.apply(new Register(ORDERS, ClientId.connection("link"), List.of(copy), false, now));
+        connect(ORDERS, PROXY, "ab");
+        kill("ab");
+
+        assertThat(callableAfter(9_900)).isEqualTo("abx");
+        assertThat(callableAfter(200)).isEqualTo("x");
+    }
+
+    @Test
+    void takesAHeartbeatFromBeforeTheLivenessCheckForNoEvidence() {
+        connect(ORDERS, PROXY, "a");
+        beat(PROXY, "x");
+        callableAfter(30_000);
+        state.ephemeral().updateSilentConnections(Map.of(connections.get("a"), now - 19_000), now);
+        beat(PROXY, "x");
+        heartbeatPaths.clear();
+        callableAfter(6_000);
+        close(ConnectionEnd.TIMED_OUT, CloseDetails.UNKNOWN, "a");
+
+        assertThat(callableAfter(60_000)).isEqualTo("ax");
+    }
+
+    @Test
     void givesTheTimeToReturnIfTheProxyHasDroppedOnlyThisNode() {
         ofPeer.add(new Witness(ClientId.connection("remote"), PROXY, 0, 0, false));
         connect(ORDERS, PROXY, "ab");
@@ -275,7 +302,7 @@ final class ExpiryCheckTest {
 
     @Test
     void countsTheClientsOfAnOlderNodeUnlessThatNodeReportsTheirLoss() {
-        state.expiry().witnesses().setHasOlderPeer(true);
+        hasOlderPeer = true;
         adopt("x", Optional.empty());
         connect(ORDERS, PROXY, "a");
         kill("a");
@@ -320,6 +347,34 @@ final class ExpiryCheckTest {
     }
 
     @Test
+    void countsTheClientsThatACutOffNodeKeepsMoving() {
+        adopt("x", Optional.of(LossCause.NODE_AWAY));
+        connect(ORDERS, PROXY, "a");
+        callableAfter(GRACE);
+        adopt("x", Optional.of(LossCause.NODE_UNREACHABLE));
+        callableAfter(8_000);
+        close(ConnectionEnd.MOVED, CloseDetails.UNKNOWN, "a");
+        connect(ORDERS, PROXY, "a");
+        close(ConnectionEnd.MOVED, CloseDetails.UNKNOWN, "a");
+
+        assertThat(callableAfter(2_200)).isEqualTo("a");
+    }
+
+    @Test
+    void takesAMoveForNoInterruptionOfAContact() {
+        connect(ORDERS, DIRECT, "ab");
+        close(ConnectionEnd.MOVED, CloseDetails.UNKNOWN, "a");
+        for (int move = 0; move < 6; move++) {
+            close(ConnectionEnd.MOVED, CloseDetails.UNKNOWN, "b");
+            callableAfter(2_000);
+            connect(ORDERS, DIRECT, "b");
+            callableAfter(3_000);
+        }
+
+        assertThat(callableAfter(0)).isEqualTo("b");
+    }
+
+    @Test
     void removesHiddenClientsForGoodWhenTheirNodeHasRestarted() {
         connect(ORDERS, PROXY, "ab");
         adopt("x", Optional.of(LossCause.NODE_UNREACHABLE));
@@ -334,7 +389,7 @@ final class ExpiryCheckTest {
 
     @Test
     void countsHttpClientsAsClientsOfASilentNodeForALimitedTime() {
-        state.expiry().recordSilentNode(true, now);
+        state.expiry().recordSilentNodes(1, now);
         beat(PROXY, "abc");
         heartbeatPaths.remove("a");
         assertThat(callableAfter(39_900)).isEqualTo("abc");
@@ -352,6 +407,24 @@ final class ExpiryCheckTest {
         List.of("a", "b", "c").forEach(ip -> register(ORDERS, address(ip), ip));
 
         assertThat(callableAfter(15_100)).isEmpty();
+    }
+
+    @Test
+    void takesAllHttpClientsForOnePathAfterARestart() {
+        var restored =
+                new NamingState.RegistrationStatus(
+                        Optional.of(LossCause.NODE_RESTARTED), false, true, PEER);
+        for (String ip : List.of("a", "b", "c", "d")) {
+            var saved =
+                    new Registration(address(ip), true, List.of(Instance.at(ORDERS, ip, 80)), 1);
+            state.ephemeral().adoptRemote(ORDERS, saved, restored, now);
+        }
+        assertThat(callableAfter(60_000)).isEqualTo("abcd");
+
+        beat(DIRECT, "a");
+
+        assertThat(callableAfter(9_900)).isEqualTo("abcd");
+        assertThat(callableAfter(5_200)).isEqualTo("a");
     }
 
     @Test
@@ -471,6 +544,7 @@ final class ExpiryCheckTest {
                         .filter(one -> !mute.contains(one.client()))
                         .map(one -> one.sendsHeartbeats() ? one : one.heardAt(now))
                         .toList());
+        witnesses.setHasOlderPeer(hasOlderPeer);
         witnesses.accept(PEER, ofPeer.stream().map(one -> one.heardAt(now)).toList());
     }
 }

@@ -321,7 +321,7 @@ final class ReplicatedNamingStateTest {
         ClientId client = ownedBy(A);
         a.register(client, "x");
         a.sendWritesTo(b);
-        b.observe(new LiveNodes(new TreeMap<>(), List.of(B), false, false), 29_000);
+        b.observe(new LiveNodes(new TreeMap<>(), List.of(B), false, 0), 29_000);
         b.replicatedNamingState.apply(new Sweep(40_000));
         assertThat(b.instances()).singleElement().matches(Instance::healthy);
         b.replicatedNamingState.apply(new Sweep(60_000));

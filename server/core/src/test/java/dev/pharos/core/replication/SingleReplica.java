@@ -64,7 +64,7 @@ final class SingleReplica {
                 presence == Presence.PRESENT
                         ? List.of(replicatedNamingState.incarnation().node(), other)
                         : List.of(replicatedNamingState.incarnation().node());
-        observe(new LiveNodes(peers, living, complete, false), atMillis);
+        observe(new LiveNodes(peers, living, complete, 0), atMillis);
     }
 
     void observe(LiveNodes liveNodes, long atMillis) {

@@ -644,7 +644,7 @@ public final class SettingKeys {
                             + " long, so that the clients can fail over to another node. The time"
                             + " is counted from the last message that the failed node sent. That"
                             + " message can be up to 2 s older than the failure. Unless"
-                            + " unconfirmed-max is 0, the instances stay a third longer. The"
+                            + " unconfirmed-max is 0, the instances stay up to a third longer. The"
                             + " cluster also waits while clients are still reconnecting.",
                     "pharos.registry.away-grace");
     public static final SettingKey<Duration> UNCONFIRMED_MAX =

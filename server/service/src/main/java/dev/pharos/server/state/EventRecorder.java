@@ -317,7 +317,6 @@ final class EventRecorder {
                                         "connection ended: " + connection;
                                 case EventReason.NodeOutOfReach(var nodes) ->
                                         "node out of reach: " + nodes;
-
                                 case Plain.UNCONFIRMED_TOO_LONG -> "unconfirmed for too long";
                                 case Plain.REMOVED_BY_OPERATOR ->
                                         "unconfirmed, removed by an operator";

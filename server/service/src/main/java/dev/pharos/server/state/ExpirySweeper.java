@@ -74,7 +74,7 @@ final class ExpirySweeper implements UnconfirmedInstances {
     void start() {
         long now = runtime.steadyMillis();
         var _ = queue.postVoid(() -> state.expiry().startListening(now));
-        var _ = pause.update(now);
+        var _ = pause.take(now);
         isStarted = true;
         runtime.every(settings.sweepInterval(), queue.loop(), this::sweep);
     }
@@ -116,15 +116,17 @@ final class ExpirySweeper implements UnconfirmedInstances {
      */
     private void sweep() {
         long now = runtime.steadyMillis();
-        OptionalLong stoodStill = pause.update(now);
+        OptionalLong stoodStill = pause.take(now);
         if (stoodStill.isPresent()) {
             LOG.warn(
                     "this node was paused for {} ms and could not receive heartbeats, so it"
                             + " restarts all heartbeat timeouts",
                     stoodStill.getAsLong());
         }
-        if (pause.isResuming(now)) {
-            // For a few seconds after a pause, the node may ignore heartbeats, because they can be
+        if (stoodStill.isPresent()
+                || pause.isResuming(
+                        now)) { // For a few seconds after a pause, the node may ignore heartbeats,
+            // because they can be
             // old. Keep restarting the timeouts during that time, so that no live client expires.
             var _ = queue.postVoid(() -> state.expiry().startListening(now));
         } else {

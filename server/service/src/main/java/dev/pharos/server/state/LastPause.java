@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * The most recent long pause of this process, for example by {@code SIGSTOP} or a frozen machine.
  * The pause is the time that {@link NodeRuntime#awakeNanos} has left out.
  *
- * <p>Call {@link #update} from one thread only. Any thread may call the other methods.
+ * <p>Thread-safe.
  */
 final class LastPause {
     /** A shorter pause makes no client give up its connection, and no heartbeat time out. */
@@ -19,8 +19,11 @@ final class LastPause {
 
     private final NodeRuntime runtime;
 
-    /** The length of all pauses up to the last update. */
+    /** The length of all pauses up to the last check. */
     private volatile long knownMillis;
+
+    /** The length of a long pause that {@link #take} has not returned yet. */
+    private long untakenMillis;
 
     private volatile long startMillis;
     private volatile long resumedMillis = Long.MIN_VALUE;
@@ -30,17 +33,23 @@ final class LastPause {
         this.knownMillis = totalMillis();
     }
 
-    /** Returns the length of the pause since the last call, or empty if there was no long pause. */
-    OptionalLong update(long nowMillis) {
+    /** Returns the length of the long pause since the last call, or empty if there was none. */
+    synchronized OptionalLong take(long nowMillis) {
+        check(nowMillis);
+        long lengthMillis = untakenMillis;
+        untakenMillis = 0;
+        return lengthMillis > 0 ? OptionalLong.of(lengthMillis) : OptionalLong.empty();
+    }
+
+    private synchronized void check(long nowMillis) {
         long totalMillis = totalMillis();
         long lengthMillis = totalMillis - knownMillis;
-        boolean isLong = lengthMillis > LONG_MILLIS;
-        if (isLong) {
+        if (lengthMillis > LONG_MILLIS) {
+            untakenMillis = lengthMillis;
             startMillis = nowMillis - lengthMillis;
             resumedMillis = nowMillis + RESUMING_MILLIS;
         }
         knownMillis = totalMillis;
-        return isLong ? OptionalLong.of(lengthMillis) : OptionalLong.empty();
     }
 
     /**
@@ -56,9 +65,8 @@ final class LastPause {
      * stalls repeatedly would drop all heartbeats.
      */
     long maxDelayMillis(long nowMillis) {
-        long newMillis = totalMillis() - knownMillis;
-        if (newMillis > LONG_MILLIS) {
-            return newMillis;
+        if (totalMillis() - knownMillis > LONG_MILLIS) {
+            check(nowMillis);
         }
         return nowMillis < resumedMillis ? nowMillis - startMillis : 0;
     }

@@ -111,7 +111,6 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
      * node's writes to the listeners. Call this only from the thread that runs the queue's tasks.
      */
     void publishBatch() {
-
         boolean hasChanges = publisher.endBatch();
         List<Delta> written = replicated.drain();
         // Saving comes first, because it is the slowest step.
@@ -152,7 +151,6 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
      *     another node remembers a higher boot number for this node, the number is raised later.
      */
     public void joinCluster(NodeIncarnation incarnation) {
-
         var _ =
                 queue.deliverVoid(
                         () -> replicated.joinCluster(incarnation, runtime.steadyMillis()));

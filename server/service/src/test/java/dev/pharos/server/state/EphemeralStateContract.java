@@ -127,6 +127,9 @@ final class EphemeralStateContract {
         assertThat(next.ports(SERVICE)).as("in the additional third").containsExactly(80, 81);
         runtime.leap(StateFixture.GRACE.dividedBy(3));
         sweep(next);
+        assertThat(next.ports(SERVICE)).as("no witness has answered").containsExactly(80, 81);
+        runtime.leap(StateFixture.UNCONFIRMED_MAX);
+        sweep(next);
         assertThat(next.ports(SERVICE)).containsExactly(81);
     }
 

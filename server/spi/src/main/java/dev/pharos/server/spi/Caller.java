@@ -21,6 +21,8 @@ import java.util.function.Supplier;
  * @param deadline how long the writes of this caller wait for a leader or the database
  * @param usesAiApi whether the request is about MCP servers, agents, skills or prompts. Permissions
  *     for {@code ai/*} apply only to such requests.
+ * @param socketIp the address that the connection of an HTTP request comes from, which may be a
+ *     proxy
  */
 public record Caller(
         String ip,
@@ -30,7 +32,8 @@ public record Caller(
         String claimedIp,
         Optional<String> token,
         Deadline deadline,
-        boolean usesAiApi) {
+        boolean usesAiApi,
+        String socketIp) {
     /**
      * The user name of a caller who has access to the node's data folder. This caller has all
      * rights.
@@ -53,7 +56,7 @@ public record Caller(
 
     /** Creates a caller without an unverified token. */
     public Caller(String ip, String agent, String app, Principal principal, String claimedIp) {
-        this(ip, agent, app, principal, claimedIp, Optional.empty(), Deadline.CLIENT, false);
+        this(ip, agent, app, principal, claimedIp, Optional.empty(), Deadline.CLIENT, false, ip);
     }
 
     /** Returns the authenticated user, or an empty string if no login is required. */
@@ -67,20 +70,34 @@ public record Caller(
      */
     public Caller withToken(Supplier<Optional<String>> sent) {
         return user().isEmpty()
-                ? new Caller(ip, agent, app, principal, claimedIp, sent.get(), deadline, usesAiApi)
+                ? new Caller(
+                        ip,
+                        agent,
+                        app,
+                        principal,
+                        claimedIp,
+                        sent.get(),
+                        deadline,
+                        usesAiApi,
+                        socketIp)
                 : this;
     }
 
     public Caller with(Principal known) {
-        return new Caller(ip, agent, app, known, claimedIp, Optional.empty(), deadline, usesAiApi);
+        return new Caller(
+                ip, agent, app, known, claimedIp, Optional.empty(), deadline, usesAiApi, socketIp);
     }
 
     public Caller with(Deadline other) {
-        return new Caller(ip, agent, app, principal, claimedIp, token, other, usesAiApi);
+        return new Caller(ip, agent, app, principal, claimedIp, token, other, usesAiApi, socketIp);
     }
 
     public Caller inAiApi() {
-        return new Caller(ip, agent, app, principal, claimedIp, token, deadline, true);
+        return new Caller(ip, agent, app, principal, claimedIp, token, deadline, true, socketIp);
+    }
+
+    public Caller from(String socket) {
+        return new Caller(ip, agent, app, principal, claimedIp, token, deadline, usesAiApi, socket);
     }
 
     /** Leaves out the token, because this text may be written to the log file. */

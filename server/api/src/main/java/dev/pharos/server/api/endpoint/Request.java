@@ -120,7 +120,8 @@ public final class Request {
                         .filter(name -> !name.isEmpty())
                         .or(() -> call.headerText("Client-AppName"))
                         .orElse("");
-        Caller caller = new Caller(ip, version.orElse(agent), app, principal, ip);
+        Caller caller =
+                new Caller(ip, version.orElse(agent), app, principal, ip).from(call.socketIp());
         boolean isPlainRead = api.generation() < 3 && call.method().equals("GET");
         return isPlainRead ? caller : caller.withToken(() -> AccessTokens.of(call));
     }

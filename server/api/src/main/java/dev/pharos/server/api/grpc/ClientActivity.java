@@ -49,7 +49,6 @@ final class ClientActivity {
     private OptionalLong longGapEndNanos = OptionalLong.empty();
 
     private boolean wasHealthCheck;
-
     private long interruptedNanos;
     private long goodbyeNanos;
     private long healthCheckNanos;

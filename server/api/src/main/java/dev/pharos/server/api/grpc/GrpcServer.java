@@ -77,7 +77,6 @@ public final class GrpcServer implements AutoCloseable {
             BufferBudget connections,
             UnreadBytes unreadBytes,
             LargeWrites largeWrites) {
-
         /**
          * Calls the {@link PayloadHandler}. If the handler throws, logs the exception and returns
          * false.
@@ -110,7 +109,6 @@ public final class GrpcServer implements AutoCloseable {
             PayloadHandler handler,
             CallListener calls,
             LongSupplier millis) {
-
         this.context =
                 new GrpcContext(
                         limits,

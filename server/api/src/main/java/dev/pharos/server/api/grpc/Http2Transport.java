@@ -168,7 +168,6 @@ final class Http2Transport extends Http2ConnectionHandler {
     }
 
     ChannelFuture writeData(int streamId, ByteBuf data) {
-
         flushSoon();
         return encoder().writeData(context(), streamId, data, 0, false, context().newPromise());
     }

@@ -318,7 +318,6 @@ public final class EphemeralReplication implements AutoCloseable {
      * has changed.
      */
     private void updateLiveNodes() {
-
         LiveNodes now = peers.liveNodes(view.recent());
         broadcaster.to(peers.ids());
         if (now.equals(liveNodes) && !isLivenessPending) {

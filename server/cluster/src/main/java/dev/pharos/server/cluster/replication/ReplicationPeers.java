@@ -158,7 +158,7 @@ final class ReplicationPeers {
                                         ReplicationPeer::incarnation,
                                         ReplicationPeer::heardMillis));
         return new LiveNodes(
-                seen, owners(cluster, living, members), complete, network.silentPeers() > 0);
+                seen, owners(cluster, living, members), complete, network.silentPeers());
     }
 
     /**

@@ -30,9 +30,10 @@ import java.util.function.ToIntFunction;
  * an answer. A missing answer only keeps an instance listed until the next roll call.
  */
 final class RollCalls {
-    /** A roll call and its answer stay within the size limit of a message with these numbers. */
+    /** With these limits, a roll call and its answer fit into one message. */
     private static final int SERVICES_MAX = 8_000;
 
+    private static final int PATHS_MAX = 40_000;
     private static final int WITNESSES_MAX = 40_000;
 
     static final Format<RollCall> CALL =
@@ -41,7 +42,7 @@ final class RollCalls {
                             io.list(
                                     call -> first(call.services(), SERVICES_MAX),
                                     NamingFields.SERVICE),
-                            io.list(call -> first(call.paths(), WITNESSES_MAX), Format.TEXT));
+                            io.list(call -> first(call.paths(), PATHS_MAX), Format.TEXT));
 
     private final NodeRuntime runtime;
     private final EphemeralReplica state;
@@ -100,9 +101,9 @@ final class RollCalls {
     }
 
     /**
-     * Times are sent relative to the present, because each node has its own clock. The receiver
-     * knows only that this present lies between its question and the answer. It takes the bound
-     * that makes each contact shorter.
+     * Times are sent relative to the present, because each node has its own clock. The peer
+     * measures them between the request and its answer. So the receiver assumes the latest possible
+     * start of a contact, and its earliest possible end.
      */
     static Format<List<Witness>> witnesses(long earliestMillis, long latestMillis) {
         return Format.list(io -> witness(io, earliestMillis, latestMillis));

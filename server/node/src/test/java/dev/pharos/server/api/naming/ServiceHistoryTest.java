@@ -50,16 +50,20 @@ import dev.pharos.server.spi.log.StateMemoryLimits;
 import dev.pharos.server.spi.naming.InstanceRecords;
 import dev.pharos.server.spi.naming.LastChecks;
 import dev.pharos.server.spi.naming.Prober;
+import dev.pharos.server.spi.naming.ProviderConnections;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateSettings;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -262,8 +266,10 @@ final class ServiceHistoryTest {
         done(c.instances.register(SCRIPT, ORDERS, persistent()));
         running.remove(c);
         links.drop(c.id);
+        tellLiveness(LiveNodes.Presence.AWAY);
+        pass(30);
         tellLiveness();
-        pass(2);
+        pass(12);
 
         assertThat(reasons("&address=" + persistent().ip()))
                 .containsExactly("REGISTERED request from an unknown caller");
@@ -416,6 +422,7 @@ final class ServiceHistoryTest {
     @Test
     void recordsTheReturnOfClientsAndWhyTheLastInstanceLeaves() {
         breakThreeConnections();
+        b.state.observe(new AnsweringConnections());
         connect("again", 1);
         connect("again", 2);
         pass(60);
@@ -458,6 +465,22 @@ final class ServiceHistoryTest {
         pass(5);
     }
 
+    private static final class AnsweringConnections implements ProviderConnections {
+        @Override
+        public Map<ClientId, Duration> findSilent() {
+            return Map.of();
+        }
+
+        @Override
+        public Map<ClientId, Duration> ping(Set<ClientId> connections) {
+            return connections.stream()
+                    .collect(Collectors.toMap(client -> client, _ -> Duration.ZERO));
+        }
+
+        @Override
+        public void closeReplaced(Collection<ClientId> connections) {}
+    }
+
     private ClientId connect(String name, int port) {
         ClientId client = ClientId.connection(name + port);
         done(
@@ -483,6 +506,10 @@ final class ServiceHistoryTest {
     }
 
     private void tellLiveness() {
+        tellLiveness(LiveNodes.Presence.HIDDEN);
+    }
+
+    private void tellLiveness(LiveNodes.Presence ofStopped) {
         List<NodeId> living = running.stream().map(node -> node.id).toList();
         for (Node node : running) {
             TreeMap<NodeId, LiveNodes.Peer> peers = new TreeMap<>();
@@ -491,16 +518,13 @@ final class ServiceHistoryTest {
                         other.id,
                         new LiveNodes.Peer(
                                 1,
-                                running.contains(other)
-                                        ? LiveNodes.Presence.PRESENT
-                                        : LiveNodes.Presence.HIDDEN));
+                                running.contains(other) ? LiveNodes.Presence.PRESENT : ofStopped));
             }
             peers.remove(node.id);
             done(
                     node.state
                             .replica()
-                            .updateLiveNodes(
-                                    new LiveNodes(peers, living, living.size() == 3, false)));
+                            .updateLiveNodes(new LiveNodes(peers, living, living.size() == 3, 0)));
         }
     }
 

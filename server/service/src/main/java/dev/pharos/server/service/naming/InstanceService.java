@@ -238,7 +238,7 @@ public final class InstanceService {
      */
     private void renew(Caller caller, ServiceName service, Instance known) {
         ClientId client = ClientId.address(known.ip(), known.port(), true);
-        writer.append(new Renew(service, client, caller.ip(), runtime.steadyMillis()));
+        writer.append(new Renew(service, client, caller.socketIp(), runtime.steadyMillis()));
     }
 
     private Optional<Instance> findCurrent(ServiceName service, Instance instance) {
@@ -588,7 +588,7 @@ public final class InstanceService {
                         client,
                         instances,
                         sendsHeartbeats,
-                        sendsHeartbeats ? caller.ip() : "",
+                        sendsHeartbeats ? caller.socketIp() : "",
                         now));
     }
 

@@ -27,6 +27,7 @@ public sealed interface EventReason {
             // can refer to a whole connection.
             if (!(caller.principal() instanceof Principal.Account)
                     || !caller.ip().equals(caller.claimedIp())
+                    || !caller.ip().equals(caller.socketIp())
                     || caller.agent().length() > TEXT_MAX
                     || caller.app().length() > TEXT_MAX) {
                 caller =
