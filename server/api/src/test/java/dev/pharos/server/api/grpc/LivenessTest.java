@@ -13,6 +13,8 @@ import java.net.Socket;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class LivenessTest {
     private static final String SETUP = "{}";
@@ -42,6 +44,26 @@ final class LivenessTest {
                                 assertThat(handler.disconnected)
                                         .extracting(GrpcConnection::end)
                                         .containsExactly(ConnectionEnd.REPLACED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void tellsAResetFromACloseByThePeer(boolean isReset) throws IOException {
+        try (TcpRelay relay = new TcpRelay(engine.server.port());
+                RpcProbe probe = RpcProbe.to(relay.port())) {
+            probe.setUp(SETUP);
+            await().until(() -> handler.connected.size(), seen -> seen == 1);
+
+            if (isReset) {
+                relay.reset();
+            } else {
+                relay.endOutput();
+            }
+
+            await().until(() -> handler.disconnected.size(), seen -> seen == 1);
+            assertThat(handler.only().end()).isEqualTo(ConnectionEnd.BROKEN);
+            assertThat(handler.only().isClosedByPeer()).isEqualTo(!isReset);
+        }
     }
 
     @Test

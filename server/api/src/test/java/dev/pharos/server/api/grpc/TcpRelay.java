@@ -29,8 +29,29 @@ public final class TcpRelay implements AutoCloseable {
         return listening.getLocalPort();
     }
 
-    void dropTraffic() {
+    public void dropTraffic() {
         dropping = true;
+    }
+
+    /** Ends the connections to the server as the kernel of a killed process does. */
+    public void endOutput() throws IOException {
+        dropping = true;
+        for (Socket socket : toServer()) {
+            socket.shutdownOutput();
+        }
+    }
+
+    /** Resets the connections to the server. */
+    public void reset() throws IOException {
+        dropping = true;
+        for (Socket socket : toServer()) {
+            socket.setSoLinger(true, 0);
+            socket.close();
+        }
+    }
+
+    private List<Socket> toServer() {
+        return sockets.stream().filter(socket -> socket.getPort() == to).toList();
     }
 
     @Override
