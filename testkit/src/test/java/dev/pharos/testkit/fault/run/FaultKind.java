@@ -74,7 +74,6 @@ enum FaultKind {
             case KILL_LEADER,
                     KILL_FOLLOWER,
                     KILL_TWO,
-                    KILL_ALL,
                     SUSPEND,
                     SHORT_STALLS,
                     STALLS_IN_TURN,
@@ -89,9 +88,10 @@ enum FaultKind {
                     FULL_DISK_DURING_ELECTION,
                     SLOW_DISK_WITHOUT_SPARE,
                     KILL_LEADER_DURING_REPLACEMENT,
-                    LONG_SUSPEND,
                     RESTART_WITHOUT_DATABASE ->
                     Reach.NODE;
+            case LONG_SUSPEND -> Reach.PAUSED_NODE;
+            case KILL_ALL -> Reach.NO_NODE;
             case LONG_SUSPEND_ALL -> Reach.ALL_NODES;
             case RESTART_PROXIES,
                     RESTART_PROVIDERS_PROXY,

@@ -74,6 +74,11 @@ final class ListJudge {
             return switch (fault.reach) {
                 case NONE -> usual;
                 case NODE -> died.plus(WITH_FAILED_NODE);
+                case PAUSED_NODE ->
+                        provider.usesGrpc()
+                                ? died.plus(WITH_FAILED_NODE)
+                                : latest(died.plus(WITH_FAILED_NODE), caughtUp);
+                case NO_NODE -> fault.repaired.plus(WITH_FAILED_NODE);
                 case ALL_NODES -> latest(usual, caughtUp);
                 case PROXY -> provider.usesProxy() ? latest(usual, caughtUp) : usual;
                 // A node that is cut off from the living providers cannot tell death from a cut.
@@ -97,7 +102,7 @@ final class ListJudge {
     record Provider(String service, String address, boolean usesGrpc, boolean usesProxy) {}
 
     synchronized void beginFault(Reach reach) {
-        fault = new Fault(reach, Instant.MAX.minus(CATCH_UP));
+        fault = new Fault(reach, Instant.MAX.minus(WITH_FAILED_NODE));
         if (reach == Reach.PARTITION) {
             mayHideUntil = Instant.MAX;
         }
@@ -116,7 +121,7 @@ final class ListJudge {
 
     /** Returns the time from which the last fault no longer affects the lists. */
     synchronized Instant calmFrom() {
-        Duration returning = fault.reach == Reach.NODE ? Faults.RECONNECT : Duration.ZERO;
+        Duration returning = fault.reach.movesClients() ? Faults.RECONNECT : Duration.ZERO;
         return latest(mayHideUntil, fault.repaired.plus(returning));
     }
 

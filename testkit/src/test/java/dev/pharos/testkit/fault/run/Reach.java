@@ -8,6 +8,15 @@ enum Reach {
     /** Nodes fail, pause, or send their clients to other nodes. */
     NODE,
 
+    /**
+     * A node pauses for long. The Java client 1.4 waits for it, so all its providers can fall
+     * silent.
+     */
+    PAUSED_NODE,
+
+    /** All nodes are down, so the time of a dead provider starts when they run again. */
+    NO_NODE,
+
     /** All nodes pause for so long that every provider loses contact. */
     ALL_NODES,
 
@@ -15,5 +24,9 @@ enum Reach {
     PROXY,
 
     /** Nodes lose contact with each other. Only such a fault may hide a living provider. */
-    PARTITION
+    PARTITION;
+
+    boolean movesClients() {
+        return this == NODE || this == PAUSED_NODE || this == NO_NODE;
+    }
 }
