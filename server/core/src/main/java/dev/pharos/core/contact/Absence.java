@@ -38,7 +38,7 @@ public record Absence(
         boolean mayShareFault =
                 sibling.hasReturned() || sibling.path().isEmpty() || sibling.path().equals(path);
         // The grace period was the time to return for the clients of an unreachable node.
-        return mayShareFault && cause != LossCause.NODE_UNREACHABLE
+        return (mayShareFault && cause != LossCause.NODE_UNREACHABLE)
                 ? provesPathWorks(sibling)
                 : isHeard(sibling);
     }

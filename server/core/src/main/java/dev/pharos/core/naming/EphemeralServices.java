@@ -178,7 +178,7 @@ public final class EphemeralServices {
                         registration.order(),
                         contact);
         adopted.owned = adopted.sendsHeartbeats ? ownedClients.test(client) : status.owned();
-        adopted.hidden = status.hidden() || staysHidden(known, status);
+        adopted.hidden = status.hidden() || staysHidden(known, registration, status);
         contact.home = status.home();
         if (known == null
                 || known.order != adopted.order
@@ -199,14 +199,22 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns whether a registration from an unreachable node must stay hidden. A new registration
-     * is shown, because it may replace a registration that its client had at another node.
+     * Returns whether a registration from an unreachable node must stay hidden. When that node is
+     * back, the client may be dead, so its instances wait for its answer to a roll call. A new
+     * registration is shown, because it may replace a registration that its client had at another
+     * node.
      */
     private static boolean staysHidden(
-            @Nullable ClientRegistration known, NamingState.RegistrationStatus status) {
-        return known != null
-                && known.hidden
-                && status.loss().filter(cause -> cause != LossCause.NODE_AWAY).isPresent();
+            @Nullable ClientRegistration known,
+            Registration now,
+            NamingState.RegistrationStatus status) {
+        if (known == null || !known.hidden) {
+            return false;
+        }
+        boolean canBePinged = !now.client().remoteIp().isEmpty();
+        return status.loss()
+                .map(cause -> cause != LossCause.NODE_AWAY)
+                .orElse(canBePinged && known.order == now.order());
     }
 
     /**
@@ -306,11 +314,15 @@ public final class EphemeralServices {
         withdraw(client, name, false);
     }
 
-    /** Hides a registration on this node only. */
-    void hide(ServiceState service, ClientId client, ClientRegistration registration) {
-        ClientRegistration hidden = registration.withInstances(registration.instances);
-        hidden.hidden = true;
-        publish(service, client, hidden);
+    /** Hides or shows a registration on this node only. */
+    void setHidden(
+            ServiceState service,
+            ClientId client,
+            ClientRegistration registration,
+            boolean isHidden) {
+        ClientRegistration next = registration.withInstances(registration.instances);
+        next.hidden = isHidden;
+        publish(service, client, next);
     }
 
     void setHealthy(

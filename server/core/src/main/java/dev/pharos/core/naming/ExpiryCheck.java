@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Finds the registrations whose clients are lost, and carries out the verdicts of {@link
@@ -46,6 +47,9 @@ public final class ExpiryCheck {
     private long noRemovalUntilMillis = Long.MIN_VALUE;
 
     private record Place(ServiceName service, Instance.Address address) {}
+
+    /** A hidden gRPC registration whose node is reachable again. */
+    private record Hidden(ServiceState service, ClientId client, ClientRegistration registration) {}
 
     private record Change(LostRegistration lost, Verdict verdict) {}
 
@@ -161,7 +165,7 @@ public final class ExpiryCheck {
      */
     public List<UnconfirmedInstance> dismiss(Optional<ServiceName> service, long nowMillis) {
         List<LostRegistration> chosen =
-                findLost(nowMillis).stream()
+                findLost(_ -> {}, nowMillis).stream()
                         .filter(one -> one.isJudgedHere() && one.contact().kept != null)
                         .filter(one -> service.map(one.service().name::equals).orElse(true))
                         .toList();
@@ -189,7 +193,8 @@ public final class ExpiryCheck {
         isUndecided = false;
         lost = new ArrayList<>();
         List<LostRegistration> inService = new ArrayList<>();
-        for (LostRegistration one : findLost(nowMillis)) {
+        List<Hidden> hidden = new ArrayList<>();
+        for (LostRegistration one : findLost(hidden::add, nowMillis)) {
             if (one.isJudgedHere() && isObsolete(one, nowMillis)) {
                 pending.add(new Change(one, Verdict.OBSOLETE));
             } else if (one.registration().isInService()) {
@@ -199,14 +204,17 @@ public final class ExpiryCheck {
                 lost.add(one);
             }
         }
-        rollCall = inService.isEmpty() ? RollCall.NONE : judge(inService, nowMillis);
+        rollCall =
+                (inService.isEmpty() && hidden.isEmpty())
+                        ? RollCall.NONE
+                        : judge(inService, hidden, nowMillis);
         if (rollCall.isEmpty()) {
             witnesses.clear();
         }
         ephemeral.returns().forgetOld(nowMillis);
     }
 
-    private RollCall judge(List<LostRegistration> inService, long nowMillis) {
+    private RollCall judge(List<LostRegistration> inService, List<Hidden> hidden, long nowMillis) {
         witnesses.index(nowMillis);
         var surroundings = new Surroundings(services.values(), inService, nowMillis);
         inService.forEach(surroundings::noteProxy);
@@ -216,6 +224,11 @@ public final class ExpiryCheck {
             isUndecided |= verdict == Verdict.UNDECIDED;
             if (!verdict.keepsListed()) {
                 pending.add(new Change(one, verdict));
+            }
+        }
+        for (Hidden one : hidden) {
+            if (inquiry.isBack(one.service().name, one.client(), one.registration().contact)) {
+                ephemeral.setHidden(one.service(), one.client(), one.registration(), false);
             }
         }
         return inquiry.rollCall();
@@ -235,7 +248,7 @@ public final class ExpiryCheck {
         return one.registration().isInService() ? one.isTakenOver() : mayRemove(one, nowMillis);
     }
 
-    private List<LostRegistration> findLost(long nowMillis) {
+    private List<LostRegistration> findLost(Consumer<Hidden> hidden, long nowMillis) {
         List<LostRegistration> found = new ArrayList<>();
         for (ServiceState service : services.values()) {
             service.ephemeral.forEach(
@@ -243,6 +256,8 @@ public final class ExpiryCheck {
                         Loss loss = registration.findLoss(service, nowMillis);
                         if (loss != null) {
                             found.add(new LostRegistration(service, client, registration, loss));
+                        } else if (registration.hidden && !registration.sendsHeartbeats) {
+                            hidden.accept(new Hidden(service, client, registration));
                         }
                     });
         }
@@ -263,7 +278,7 @@ public final class ExpiryCheck {
         contact.kept = null;
 
         if (one.loss().cause() == LossCause.NODE_UNREACHABLE) {
-            ephemeral.hide(one.service(), client, registration);
+            ephemeral.setHidden(one.service(), client, registration, true);
         } else if (!registration.sendsHeartbeats) {
             ephemeral.removeOrphan(one.service().name, client, registration);
         } else if (verdict == Verdict.DISMISSED || mayRemove(one, nowMillis)) {

@@ -7,6 +7,7 @@ import dev.pharos.core.contact.RetentionRule;
 import dev.pharos.core.contact.RollCall;
 import dev.pharos.core.contact.Verdict;
 import dev.pharos.core.contact.Witness;
+import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.IpAddresses;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.UnconfirmedInstance.Reason;
@@ -56,6 +57,12 @@ final class Inquiry {
             one.contact().kept = new SilentClient.Kept(reason(one), dueMillis + rule.maxMillis());
         }
         return verdict;
+    }
+
+    /** Returns whether a hidden client, whose node is back, is in contact with that node. */
+    boolean isBack(ServiceName service, ClientId client, ClientContact contact) {
+        askedServices.add(service);
+        return witnesses.hasAnswered(client, contact.firstLossMillis);
     }
 
     /** Returns the roll call for the instances that are due, but are still listed. */

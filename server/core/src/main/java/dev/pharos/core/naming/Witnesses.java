@@ -182,4 +182,13 @@ public final class Witnesses {
     Optional<Witness> find(ClientId client) {
         return Optional.ofNullable(byClient.get(client));
     }
+
+    /**
+     * Returns whether a client has answered since the given time. The clients of older nodes cannot
+     * answer.
+     */
+    boolean hasAnswered(ClientId client, long sinceMillis) {
+        return hasOlderPeer
+                || find(client).filter(one -> one.heardMillis() > sinceMillis).isPresent();
+    }
 }

@@ -388,6 +388,19 @@ final class ExpiryCheckTest {
     }
 
     @Test
+    void showsAHiddenClientOfAReturnedNodeOnlyWhenThatClientAnswers() {
+        connect(ORDERS, PROXY, "ab");
+        adopt("x", Optional.of(LossCause.NODE_UNREACHABLE));
+        assertThat(callableAfter(1_000)).isEqualTo("ab");
+
+        adopt("x", Optional.empty());
+        assertThat(callableAfter(20_000)).isEqualTo("ab");
+        ofPeer.add(new Witness(connections.get("x"), PROXY, 0, 0, false));
+
+        assertThat(callableAfter(100)).isEqualTo("abx");
+    }
+
+    @Test
     void countsHttpClientsAsClientsOfASilentNodeForALimitedTime() {
         state.expiry().recordSilentNodes(1, now);
         beat(PROXY, "abc");

@@ -183,6 +183,8 @@ final class EventRecorder {
 
     private EventReason reason(Change change, Kind kind, Instance instance) {
         return switch (change.source()) {
+            case ChangeSource.Applied(EphemeralCommand.Sweep _) when kind == Kind.REGISTERED ->
+                    Plain.NODE_IN_REACH;
             case ChangeSource.Applied(var command) -> reason(command, change, instance);
             case ChangeSource.Committed(var command) ->
                     requests.find(command).orElseGet(() -> reason(command, change.now()));
@@ -317,6 +319,7 @@ final class EventRecorder {
                                         "connection ended: " + connection;
                                 case EventReason.NodeOutOfReach(var nodes) ->
                                         "node out of reach: " + nodes;
+                                case Plain.NODE_IN_REACH -> "node in reach";
                                 case Plain.UNCONFIRMED_TOO_LONG -> "unconfirmed for too long";
                                 case Plain.REMOVED_BY_OPERATOR ->
                                         "unconfirmed, removed by an operator";
