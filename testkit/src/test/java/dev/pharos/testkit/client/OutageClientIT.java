@@ -92,7 +92,15 @@ final class OutageClientIT {
         closing.push(cluster::close);
         cluster.nodes().forEach(node -> ClientFixture.warm(node.curl()));
         List<String> nodes = cluster.nodes().stream().map(NodeProcess::address).toList();
-        providersProxy = new NginxProxy(FOLDER.resolve("providers-proxy"), nodes);
+        // The Spring consumer registers too. From the same address, it would prove that this proxy
+        // works.
+        int host = network.addHost();
+        providersProxy =
+                new NginxProxy(
+                        FOLDER.resolve("providers-proxy"),
+                        nodes,
+                        network.address(host),
+                        network.inside(host));
         closing.push(providersProxy::close);
         consumersProxy = new NginxProxy(FOLDER.resolve("consumers-proxy"), nodes);
         closing.push(consumersProxy::close);
