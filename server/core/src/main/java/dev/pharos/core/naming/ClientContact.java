@@ -160,6 +160,9 @@ final class ClientContact {
             report = silent;
             reportExpiryMillis = expiryMillis;
             isOneOff = silent.isOneOff();
+            // A new contact is known only when the reports have ended.
+            sinceMillis = expiryMillis;
+            hasReturned = true;
             lastHeardMillis = silent.sinceMillis();
         }
     }
@@ -167,6 +170,11 @@ final class ClientContact {
     /** Returns the current report of another node, or null if no node reports the client. */
     @Nullable SilentClient report(long nowMillis) {
         return nowMillis < reportExpiryMillis ? report : null;
+    }
+
+    /** Returns the last report, even if it has expired. The client's return deletes the report. */
+    Optional<SilentClient> lastReport() {
+        return Optional.ofNullable(report);
     }
 
     /** Returns whether the timeout counts from a restart, because no better time is known. */

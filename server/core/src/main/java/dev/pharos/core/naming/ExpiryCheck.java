@@ -128,11 +128,11 @@ public final class ExpiryCheck {
     }
 
     /** Returns the instances that were unconfirmed at the last check, ordered by service. */
-    public List<UnconfirmedInstance> unconfirmed(long nowMillis) {
+    public List<UnconfirmedInstance> unconfirmed() {
         Map<Place, UnconfirmedInstance> all = new LinkedHashMap<>();
         lost.stream()
-                .filter(one -> one.registration().isInService())
-                .flatMap(one -> one.unconfirmed(nowMillis))
+                .filter(one -> one.isCurrent() && one.registration().isInService())
+                .flatMap(LostRegistration::unconfirmed)
                 .forEach(one -> all.put(new Place(one.service(), one.address()), one));
         return List.copyOf(all.values());
     }
@@ -158,19 +158,20 @@ public final class ExpiryCheck {
     }
 
     /**
-     * Makes the next check remove the unconfirmed instances about which this node decides, and
-     * returns these instances.
+     * Makes the next check remove the unconfirmed instances that this node may remove, and returns
+     * these instances.
      *
      * @param service the only service to change, or empty for all services
      */
     public List<UnconfirmedInstance> dismiss(Optional<ServiceName> service, long nowMillis) {
         List<LostRegistration> chosen =
                 findLost(_ -> {}, nowMillis).stream()
-                        .filter(one -> one.isJudgedHere() && one.contact().kept != null)
+                        .filter(one -> one.isRemovableHere() && one.kept().isPresent())
+                        .filter(one -> one.registration().isInService())
                         .filter(one -> service.map(one.service().name::equals).orElse(true))
                         .toList();
         chosen.forEach(one -> pending.add(new Change(one, Verdict.DISMISSED)));
-        return chosen.stream().flatMap(one -> one.unconfirmed(nowMillis)).toList();
+        return chosen.stream().flatMap(LostRegistration::unconfirmed).toList();
     }
 
     /**
@@ -235,8 +236,8 @@ public final class ExpiryCheck {
     }
 
     private static boolean isStillLost(LostRegistration one, long nowMillis) {
-        return one.isJudgedHere()
-                && one.registration().equals(one.service().ephemeral.get(one.client()))
+        return one.isRemovableHere()
+                && one.isCurrent()
                 && one.loss().equals(one.registration().findLoss(one.service(), nowMillis));
     }
 
@@ -271,7 +272,7 @@ public final class ExpiryCheck {
         ClientId client = one.client();
         var release =
                 new Release(
-                        client, one.loss().cause(), verdict, contact.kept != null, contact.home);
+                        client, one.loss().cause(), verdict, one.kept().isPresent(), contact.home);
         registration
                 .addresses()
                 .forEach(at -> releases.put(new Place(one.service().name, at), release));

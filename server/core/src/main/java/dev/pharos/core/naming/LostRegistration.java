@@ -40,15 +40,34 @@ record LostRegistration(
                 || loss.cause() == LossCause.NODE_RESTARTED;
     }
 
-    /** Returns why this node or the client's owner keeps the instances as unconfirmed. */
-    Optional<SilentClient.Kept> kept(long nowMillis) {
-        return isJudgedHere()
-                ? Optional.ofNullable(contact().kept)
-                : Optional.ofNullable(contact().report(nowMillis)).flatMap(SilentClient::kept);
+    /**
+     * Returns why this node or the client's owner keeps the instances as unconfirmed. They stay
+     * unconfirmed if that owner restarts, and gives its clients a new grace period.
+     */
+    Optional<SilentClient.Kept> kept() {
+        return Optional.ofNullable(contact().kept)
+                .or(
+                        () ->
+                                registration.owned
+                                        ? Optional.empty()
+                                        : contact().lastReport().flatMap(SilentClient::kept));
     }
 
-    Stream<UnconfirmedInstance> unconfirmed(long nowMillis) {
-        return kept(nowMillis).stream()
+    /** Returns whether the service still has this registration. */
+    boolean isCurrent() {
+        return registration.equals(service.ephemeral.get(client));
+    }
+
+    /**
+     * Returns whether this node may remove the instances for an operator. Any node may do that once
+     * their connection has ended.
+     */
+    boolean isRemovableHere() {
+        return isJudgedHere() || !registration.sendsHeartbeats;
+    }
+
+    Stream<UnconfirmedInstance> unconfirmed() {
+        return kept().stream()
                 .flatMap(kept -> registration.instances.stream().map(one -> show(one, kept)));
     }
 

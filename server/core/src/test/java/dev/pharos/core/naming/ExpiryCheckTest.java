@@ -71,9 +71,7 @@ final class ExpiryCheckTest {
         close(BROKEN, CloseDetails.UNKNOWN, "ab");
 
         assertThat(callableAfter(60_000)).isEqualTo("ab");
-        assertThat(state.expiry().unconfirmed(now))
-                .hasSize(2)
-                .allMatch(one -> one.proxy().isEmpty());
+        assertThat(state.expiry().unconfirmed()).hasSize(2).allMatch(one -> one.proxy().isEmpty());
     }
 
     @Test
@@ -106,11 +104,11 @@ final class ExpiryCheckTest {
         kill("abc");
 
         assertThat(callableAfter(MAX)).isEqualTo("abc");
-        assertThat(state.expiry().unconfirmed(now))
+        assertThat(state.expiry().unconfirmed())
                 .hasSize(3)
                 .allMatch(one -> one.proxy().equals(Optional.of(PROXY)));
         assertThat(callableAfter(1_000)).isEmpty();
-        assertThat(state.expiry().unconfirmed(now)).isEmpty();
+        assertThat(state.expiry().unconfirmed()).isEmpty();
     }
 
     @Test
@@ -210,7 +208,7 @@ final class ExpiryCheckTest {
 
         assertThat(callableAfter(600)).isEqualTo("ac");
         assertThat(callableAfter(39_300)).isEqualTo("ac");
-        assertThat(state.expiry().unconfirmed(now)).isEmpty();
+        assertThat(state.expiry().unconfirmed()).isEmpty();
         assertThat(callableAfter(300)).isEqualTo("c");
     }
 
@@ -317,6 +315,39 @@ final class ExpiryCheckTest {
     }
 
     @Test
+    void givesTheTimeToReturnWhenAnHttpClientOfAnOlderNodeIsBack() {
+        hasOlderPeer = true;
+        state.ephemeral().setOwned(_ -> false, now);
+        beat(PROXY, "x");
+        heartbeatPaths.clear();
+        connect(ORDERS, PROXY, "a");
+        kill("a");
+        var silent = new SilentClient(ORDERS, address("x"), now, false, Optional.empty());
+        state.ephemeral().acceptReport(silent, now + 30_000);
+
+        assertThat(callableAfter(39_000)).isEqualTo("ax");
+        assertThat(callableAfter(3_200)).isEqualTo("x");
+    }
+
+    @Test
+    void keepsAnInstanceUnconfirmedWhileItsNodeRestarts() {
+        adopt("x", Optional.of(LossCause.CONNECTION_BROKE));
+        var kept = new SilentClient.Kept(UnconfirmedInstance.Reason.CLIENTS_SILENT, now + MAX);
+        state.ephemeral()
+                .acceptReport(
+                        new SilentClient(
+                                ORDERS, connections.get("x"), now, false, Optional.of(kept)),
+                        now + 3_000);
+
+        assertThat(callableAfter(20_000)).isEqualTo("x");
+        assertThat(state.expiry().unconfirmed()).hasSize(1);
+
+        assertThat(state.expiry().dismiss(Optional.empty(), now)).hasSize(1);
+        assertThat(callableAfter(100)).isEmpty();
+        assertThat(state.expiry().unconfirmed()).isEmpty();
+    }
+
+    @Test
     void givesTheTimeToReturnAfterAPauseOfThisNode() {
         connect(ORDERS, DIRECT, "ab");
         kill("a");
@@ -334,7 +365,7 @@ final class ExpiryCheckTest {
         adopt("x", Optional.of(LossCause.NODE_UNREACHABLE));
 
         assertThat(callableAfter(9_900)).isEqualTo("abx");
-        assertThat(state.expiry().unconfirmed(now)).isEmpty();
+        assertThat(state.expiry().unconfirmed()).isEmpty();
         assertThat(callableAfter(200)).isEqualTo("ab");
     }
 
@@ -469,7 +500,7 @@ final class ExpiryCheckTest {
         assertThat(state.expiry().dismiss(Optional.of(ORDERS), now)).hasSize(3);
 
         assertThat(callableAfter(100)).isEmpty();
-        assertThat(state.expiry().unconfirmed(now)).hasSize(2);
+        assertThat(state.expiry().unconfirmed()).hasSize(2);
     }
 
     @Test

@@ -152,7 +152,7 @@ final class ExpirySweeper implements UnconfirmedInstances {
         }
         replica.apply(new EphemeralCommand.Sweep(nowMillis));
         if (state.isSweepComplete()) {
-            finishCheck(nowMillis);
+            finishCheck();
         }
         lastCheckMillis = runtime.steadyMillis() - startMillis;
         return state.isSweepComplete();
@@ -167,8 +167,8 @@ final class ExpirySweeper implements UnconfirmedInstances {
         state.ephemeral().updateSilentConnections(silentSince, nowMillis);
     }
 
-    private void finishCheck(long nowMillis) {
-        unconfirmed = state.expiry().unconfirmed(nowMillis);
+    private void finishCheck() {
+        unconfirmed = state.expiry().unconfirmed();
         recorder.recordUnconfirmed(unconfirmed);
 
         List<ClientId> replaced = state.ephemeral().drainReplacedConnections();
