@@ -32,7 +32,7 @@ final class RestartClientIT {
 
     @BeforeEach
     void open() {
-        fixture = new ClientFixture("restarts", "pharos.registry.restart-grace=90s");
+        fixture = new ClientFixture("restarts", "pharos.registry.restart-grace=66s");
         for (ClientRelease release : RELEASES) {
             providers.add(fixture.client(release, release + "-provider"));
             subscribers.add(fixture.client(release, release + "-subscriber"));

@@ -12,7 +12,8 @@ public record RollCall(List<ServiceName> services, List<String> paths) {
     public static final RollCall NONE = new RollCall(List.of(), List.of());
 
     /**
-     * The path that all HTTP clients count as sharing after a restart, which forgets their paths.
+     * The path of an HTTP client whose node has stopped, and has taken the real path with it. All
+     * HTTP clients count as sharing this path.
      */
     public static final String ALL_HEARTBEATS = "*";
 

@@ -182,6 +182,13 @@ final class ClientContact {
         return hasLoss(LossCause.NODE_RESTARTED) && report == null;
     }
 
+    /**
+     * Returns whether this node has had neither a heartbeat of the client nor a report about it.
+     */
+    boolean isUnheard() {
+        return lastContactMillis == NEVER && report == null;
+    }
+
     boolean hasLoss(LossCause cause) {
         return loss != null && loss.cause() == cause;
     }

@@ -25,7 +25,7 @@ record LostRegistration(
 
     /** Returns the path on which witnesses count, or an empty text if it is unknown. */
     String path() {
-        return registration.sendsHeartbeats && contact().isRestored()
+        return (registration.sendsHeartbeats && contact().isUnheard())
                 ? RollCall.ALL_HEARTBEATS
                 : contact().path;
     }

@@ -472,6 +472,18 @@ final class ExpiryCheckTest {
     }
 
     @Test
+    void dropsAnHttpClientOfAStoppedOwnerWhileOtherHeartbeatsArrive() {
+        var adopted = new NamingState.RegistrationStatus(Optional.empty(), false, false, PEER);
+        var script = new Registration(address("x"), true, List.of(Instance.at(OTHER, "x", 80)), 1);
+        state.ephemeral().adoptRemote(OTHER, script, adopted, now);
+        beat(DIRECT, "ab");
+
+        callableAfter(31_000);
+
+        assertThat(state.ephemeral().findRegistration(OTHER, address("x"))).isEmpty();
+    }
+
+    @Test
     void takesSilenceWithinALongTimeoutForNoLoss() {
         var timeouts =
                 Map.of(
