@@ -2,7 +2,7 @@ package dev.pharos.testkit.simulation;
 
 import java.util.Random;
 
-/** What lies between a simulated provider and the nodes. */
+/** The route from a simulated provider to the nodes. */
 enum Route {
     DIRECT,
     PROXY,

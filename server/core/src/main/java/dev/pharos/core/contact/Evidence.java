@@ -1,8 +1,8 @@
 package dev.pharos.core.contact;
 
 /**
- * What is known about the surroundings of one lost client. {@link RetentionRule} asks only the
- * questions that it needs, because the answers are expensive.
+ * The evidence about one lost client. {@link RetentionRule} asks only the questions that it needs,
+ * because the answers are expensive.
  */
 public interface Evidence {
     /** Returns whether the client's connection was closed from the client's own address. */

@@ -3,7 +3,7 @@ package dev.pharos.core.naming;
 import dev.pharos.core.contact.ReturnTime;
 
 /**
- * What the server knows about a gRPC client whose connection has ended.
+ * The details of a gRPC client whose connection has ended.
  *
  * @param isByPeer whether the other end has closed the connection, as the kernel does for a killed
  *     process. A reset does not count, because a load balancer can send it in the client's name.
