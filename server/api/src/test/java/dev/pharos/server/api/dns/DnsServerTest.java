@@ -39,7 +39,8 @@ final class DnsServerTest {
     private final LoopClock clock = new LoopClock(1);
     private final EventLoops loops = clock.loops();
     private final InetSocketAddress address =
-            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), ReservedPorts.one());
+            new InetSocketAddress(
+                    InetAddress.ofLiteral("127.0.0.1"), ReservedPorts.oneForTcpAndUdp());
     private volatile Optional<Fault> stale = Optional.empty();
     private volatile Optional<Fault> incomplete = Optional.empty();
 
