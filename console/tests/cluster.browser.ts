@@ -85,7 +85,7 @@ test('the page of another node shows the new leader, and then the lost majority'
   await outage.getByText('What to do').waitFor();
   await expect.poll(() => page.locator('.ant-alert-error').count(), WAIT).toBe(1);
   await page.getByRole('status').getByText('Degraded').waitFor();
-  const recovery = outage.getByText('pharos restore last.backup --force');
+  const recovery = outage.getByText('pharos cluster recover');
   expect(await recovery.isVisible()).toBe(false);
   await screenshot(page, 'no-majority');
   await outage.getByText('All details').click();

@@ -6,6 +6,7 @@ import dev.pharos.server.cluster.membership.ClusterMembership;
 import dev.pharos.server.cluster.membership.ClusterStateFile;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.member.ClusterAccess;
+import dev.pharos.server.cluster.report.HttpProbe;
 import dev.pharos.server.cluster.seed.SeedListReader;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.cluster.transport.Handshake;
@@ -97,7 +98,8 @@ final class ThreeMembers implements AutoCloseable {
                                 stateFile,
                                 () -> {},
                                 new ClusterMembership.Memory(
-                                        StateMemoryLimits.NONE, StateMemoryLimits.NONE)),
+                                        StateMemoryLimits.NONE, StateMemoryLimits.NONE),
+                                HttpProbe.NONE),
                         ClusterMembership.Timing.standard(PORT_OFFSET));
         RaftLog log =
                 RaftLogs.member(

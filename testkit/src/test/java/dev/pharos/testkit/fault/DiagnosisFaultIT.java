@@ -53,7 +53,7 @@ final class DiagnosisFaultIT {
 no-majority \\(cluster\\): 2 of 3 members are unreachable, so .* cannot be changed
   remedy:  start the missing nodes, or repair the network between them
   details: .* has been unreachable for .*
-  details: .*pharos restore.*
+  details: .*pharos cluster recover.*
   since: .*
   seen by: .*
   related: entry-refused .*

@@ -13,7 +13,8 @@ final class Consequences {
     private static final String NODE_MISSING =
             "entry-refused|entry-silent|entry-failed|entry-unresolved";
     private static final String NODE_REJECTED =
-            "entry-not-a-node|wrong-secret|version-cannot-join|other-cluster|folder-copied";
+            "entry-not-a-node|wrong-secret|version-cannot-join|other-cluster|folder-copied|"
+                    + "peer-port-closed|node-standalone|node-moved|left-behind";
     private static final String NETWORK = "network-slow";
     private static final String DISK = "disk-full|disk-failed|disk-slow";
     private static final String DATABASE_DOWN =
@@ -61,7 +62,7 @@ final class Consequences {
                             NO_QUORUM,
                             NODE_MISSING,
                             NETWORK,
-                            "no-leader|writes-refused|store-differs|node-removed"),
+                            "no-leader|writes-refused|store-differs|node-removed|left-behind"),
                     rule(
                             "safeguard-not-stored|link-not-in-sync",
                             Tie.REPORTERS,

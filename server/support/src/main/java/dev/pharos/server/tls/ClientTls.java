@@ -20,7 +20,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * The TLS settings with which the command-line tool connects to a node.
+ * The TLS settings with which the command-line tool or another node connects to a node over HTTP.
  *
  * @param trust the trusted certificates, or empty to use the JDK's certificate authorities
  * @param own the client certificate, for nodes that require one
@@ -36,11 +36,11 @@ public record ClientTls(Optional<TrustFile> trust, Optional<CertificateFiles> ow
     }
 
     /**
-     * Returns a socket factory that accepts any certificate. Use it only to connect to a node whose
-     * data folder is on this machine. Normal verification would fail, because that node's
-     * certificate is usually not valid for the loopback address.
+     * Returns a socket factory that accepts any certificate. Use it only for a request without
+     * secrets, or for a node whose data folder is on this machine. A node's certificate is usually
+     * not valid for the loopback address.
      */
-    public SSLSocketFactory socketsToOwnNode() throws IOException {
+    public SSLSocketFactory unverifiedSockets() throws IOException {
         return sockets(new TrustManager[] {new AnyCertificate()});
     }
 

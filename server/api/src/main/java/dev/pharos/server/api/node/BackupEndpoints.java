@@ -36,9 +36,7 @@ public record BackupEndpoints(
         implements Endpoints {
     private static final Phrase LOST_FOR_GOOD =
             new Phrase(
-                    "if the other nodes are permanently lost, stop this node and run pharos backup"
-                            + " again. When the node is stopped, the command reads the data folder"
-                            + " directly");
+                    "if the other nodes are permanently lost, run pharos cluster recover first. Or stop this node and run pharos backup again, which then reads the data folder");
 
     @Override
     public List<Endpoint> endpoints() {

@@ -114,7 +114,7 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
                                         + " Nacos has no such endpoint")
                         .at("/v1/core/cluster/form")
                         .takes(WITHOUT)
-                        .immediate(this::form),
+                        .blocking(this::form),
                 post(
                                 ADMIN,
                                 "Does nothing. In Nacos, this endpoint switches the source of the"

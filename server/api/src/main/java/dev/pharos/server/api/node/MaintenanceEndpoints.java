@@ -17,6 +17,7 @@ import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ListPreview;
 import dev.pharos.server.spi.cluster.Maintenance;
+import dev.pharos.server.spi.cluster.RecoveryPlan;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,8 +26,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Previews the effect of a new node list, transfers the leadership, and drains this node before
- * maintenance. Nacos has no such endpoints.
+ * Previews the effect of a new node list, transfers the leadership, drains this node before
+ * maintenance, and recovers a cluster that has lost its majority. Nacos has no such endpoints.
  *
  * @param maintenance the cluster operations, or empty on a standalone node
  * @param moves returns the progress of moving the gRPC clients to other nodes
@@ -48,6 +49,12 @@ public record MaintenanceEndpoints(
                     .about("the ip:port of the new leader; the default is a healthy follower")
                     .as(text -> ConnectedClients.address("to", text))
                     .optional();
+
+    private static final Param<Boolean> CONFIRMED =
+            text("confirmed")
+                    .about("true to recover the cluster; by default, nothing is changed")
+                    .plainFlag()
+                    .or(false);
 
     @Override
     public List<Endpoint> endpoints() {
@@ -77,7 +84,13 @@ public record MaintenanceEndpoints(
                         .immediate(_ -> drain()),
                 delete(ADMIN, "Stops draining this node. Nacos has no such endpoint")
                         .at(DRAIN)
-                        .immediate(_ -> undoDrain()));
+                        .immediate(_ -> undoDrain()),
+                post(
+                                ADMIN,
+                                "Makes the remaining nodes a working cluster after a majority of the members is lost permanently, or previews that. Nacos has no such endpoint")
+                        .at("/v3/admin/core/cluster/recover")
+                        .takes(CONFIRMED)
+                        .blocking(request -> recover(request.get(CONFIRMED))));
     }
 
     private Maintenance cluster() {
@@ -130,5 +143,17 @@ public record MaintenanceEndpoints(
     private HttpResponse undoDrain() {
         cluster().undoDrain();
         return Results.ok();
+    }
+
+    private HttpResponse recover(boolean isConfirmed) {
+        RecoveryPlan plan = cluster().recover(isConfirmed);
+        return Results.object(
+                json ->
+                        json.flag("recovered", isConfirmed)
+                                .text("source", plan.source())
+                                .texts("remaining", plan.remaining())
+                                .texts("lost", plan.lost())
+                                .flag("whole", plan.isWhole())
+                                .number("entriesLost", plan.entriesLost()));
     }
 }

@@ -7,6 +7,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Language;
+import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
@@ -28,10 +29,20 @@ import java.util.regex.Pattern;
  *
  * @param stateV1 returns the node's mode and settings for API v1. The result depends on the port
  *     that receives the request
+ * @param self returns the id of this node
  */
 public record StateEndpoints(
-        Supplier<ServerState> stateV1, Supplier<ServerState> stateV3, NodeHealth health)
+        Supplier<ServerState> stateV1,
+        Supplier<ServerState> stateV3,
+        NodeHealth health,
+        Supplier<NodeId> self)
         implements Endpoints {
+    /** The path at which Nacos and every release of Pharos tell their mode. */
+    public static final String STATE_PATH = "/v1/console/server/state";
+
+    /** The header of the state that holds the node's id. Other nodes read it. */
+    public static final String NODE_HEADER = "Pharos-Node";
+
     /** The notice that tells users of Nacos' own console where to find Pharos' web console. */
     private static final String GUIDE =
             "The web console is at this node's HTTP port and context path, usually"
@@ -84,10 +95,7 @@ public record StateEndpoints(
                         .at("/v1/cs/health")
                         .immediate(_ -> writeHealth()),
                 get(ANYONE, "Shows the node's mode, login settings and limits")
-                        .at(
-                                "/v1/console/server/state",
-                                "/v3/console/server/state",
-                                "/v3/admin/core/state")
+                        .at(STATE_PATH, "/v3/console/server/state", "/v3/admin/core/state")
                         .immediate(this::showState),
                 get(ANYONE, "Returns the notice for the login page of a console")
                         .at("/v1/console/server/announcement", "/v3/console/server/announcement")
@@ -131,7 +139,8 @@ public record StateEndpoints(
     private HttpResponse showState(Request request) {
         return request.api() == Api.ADMIN_V3
                 ? Results.object(state(request)::write)
-                : HttpResponse.json(200, JsonWriter.object(state(request)::write));
+                : HttpResponse.json(200, JsonWriter.object(state(request)::write))
+                        .withHeader(NODE_HEADER, self.get().value());
     }
 
     /**

@@ -17,9 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
@@ -37,10 +35,7 @@ import picocli.CommandLine.Parameters;
                     + " verifies the new backup before it replaces an existing file.",
             "",
             "You can back up a running cluster node only while a majority of the nodes is running."
-                    + " If the majority is lost permanently, stop one of the remaining nodes and"
-                    + " run this command on its machine. The backup then contains all writes that"
-                    + " this node had recorded as committed. Use pharos restore to start a new"
-                    + " cluster from the backup."
+                    + " If the majority is lost permanently, run pharos cluster recover first, or stop a remaining node and run this command on its machine. The backup then contains every write that this node has."
         },
         footer = {
             "  pharos backup /backups/pharos.backup",
@@ -54,12 +49,11 @@ public final class BackupCli implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "The backup file to write.")
     private Path file = Path.of("");
 
-    @Option(
-            names = "--unconfirmed",
-            description =
-                    "For a stopped cluster node: also back up the last writes in its Raft log,"
-                            + " which the node has not recorded as committed. The cluster may"
-                            + " already have told clients that some of these writes succeeded.")
+    /**
+     * Has no effect, because a backup always has the whole log. Scripts for release 0.6.0 pass it.
+     */
+    @Option(names = "--unconfirmed", hidden = true)
+    @SuppressWarnings("UnusedVariable")
     private boolean unconfirmed;
 
     @Override
@@ -89,13 +83,15 @@ public final class BackupCli implements Callable<Integer> {
         // Only the owner may read the backup, because it contains the key that signs login tokens.
         Files.createFile(part, FileUtils.ownerOnly(folder));
         try {
-            OptionalLong left = write(part);
+            boolean isOfMember = write(part);
             BackupSummary backupSummary = BackupSummary.of(part);
             FileUtils.sync(part);
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
             backupSummary.requireComplete(new Phrase("the backup {file}").with("file", file));
             backupSummary.print(command, new Phrase("backed up {file}").with("file", file), file);
-            left.ifPresent(entries -> command.note(ofMember(backupSummary, entries)));
+            if (isOfMember) {
+                command.note(ofMember(backupSummary));
+            }
             return 0;
         } finally {
             Files.deleteIfExists(part);
@@ -106,27 +102,16 @@ public final class BackupCli implements Callable<Integer> {
      * Returns the warning to print when the backup was read from the data folder of a stopped
      * cluster node.
      */
-    private static Phrase ofMember(BackupSummary backupSummary, long left) {
-        Phrase warning =
-                new Phrase(
-                                "this backup has the state of one node of a cluster, up to revision"
-                                        + " {revision}; newer writes that only other nodes had are"
-                                        + " missing")
-                        .with("revision", backupSummary.counts().revision());
-        Phrase omitted =
-                new Phrase(
-                                "the last {count} entries of its log are left out, because the node"
-                                        + " did not know whether they were committed (--unconfirmed"
-                                        + " includes them)")
-                        .with("count", left);
-        return left == 0 ? warning : Phrase.clauses(List.of(warning, omitted));
+    private static Phrase ofMember(BackupSummary backupSummary) {
+        return new Phrase(
+                        "this backup has the state of one node of a cluster, up to revision"
+                                + " {revision}; newer writes that only other nodes had are"
+                                + " missing")
+                .with("revision", backupSummary.counts().revision());
     }
 
-    /**
-     * Writes the backup. For a stopped cluster node, returns how many entries at the end of its
-     * Raft log were left out. For a running node or a standalone node, returns empty.
-     */
-    private OptionalLong write(Path part) throws IOException {
+    /** Writes the backup. Returns whether it was read from the folder of a stopped cluster node. */
+    private boolean write(Path part) throws IOException {
         if (!command.isNamed() && Files.isDirectory(DataFolder.log(command.data()))) {
             try (DataFolder folder = DataFolder.open(command.data())) {
                 return read(folder, part);
@@ -137,7 +122,7 @@ public final class BackupCli implements Callable<Integer> {
             }
         }
         command.node().download(PATH, part);
-        return OptionalLong.empty();
+        return false;
     }
 
     /** Returns the settings if the stopped node keeps its configurations in a database. */
@@ -158,10 +143,10 @@ public final class BackupCli implements Callable<Integer> {
                                 + " folder"));
     }
 
-    private OptionalLong read(DataFolder folder, Path part) throws IOException {
-        try (var node =
-                new OfflineNode(folder, unconfirmed, () -> database(folder), ConflictPolicy.STOP)) {
-            return node.backUp(part);
+    private boolean read(DataFolder folder, Path part) throws IOException {
+        try (var node = new OfflineNode(folder, () -> database(folder), ConflictPolicy.STOP)) {
+            node.backUp(part);
+            return node.isMember();
         } catch (CompletionException e) {
             throw new PhrasedException(Phrase.messageOf(StageFailures.cause(e)), e);
         }

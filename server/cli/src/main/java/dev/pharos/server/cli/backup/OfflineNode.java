@@ -1,6 +1,5 @@
 package dev.pharos.server.cli.backup;
 
-import dev.pharos.core.access.AccessView;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
@@ -25,6 +24,7 @@ import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.log.BackupSource;
 import dev.pharos.server.spi.log.BackupSource.Backup;
+import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.StateSettings;
 import dev.pharos.server.storage.ConflictException;
@@ -39,7 +39,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +50,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class OfflineNode implements AutoCloseable {
     private final Deque<Closeable> closing = new ArrayDeque<>();
-    private final OptionalLong omittedEntries;
+    private final boolean isMember;
     private final BackupSource backups;
     private @Nullable StateMachines loaded;
 
@@ -64,28 +63,22 @@ public final class OfflineNode implements AutoCloseable {
      * Loads the state from a data folder, and from the database if there is one. Blocks.
      *
      * @param folder the folder, which must stay open until this node is closed
-     * @param whole whether to also read the entries at the end of the Raft log that may be
-     *     uncommitted
      * @param policy what to do if the folder and the database have different configurations
      * @throws IOException if the folder has no readable state
      */
-    public OfflineNode(
-            DataFolder folder, boolean whole, DatabaseChoice database, ConflictPolicy policy)
+    public OfflineNode(DataFolder folder, DatabaseChoice database, ConflictPolicy policy)
             throws IOException {
         String id = folder.nodeId(new SecureRandom());
         Path own = folder.log();
         Path copy = folder.path().resolve("backup-copy");
-        boolean isAlone = ClusterRuntime.isStandalone(folder.clusterState(), new NodeId(id));
-        Path log = isAlone ? own : copy.resolve(own.getFileName());
+        isMember = !ClusterRuntime.isStandalone(folder.clusterState(), new NodeId(id));
+        Path log = isMember ? copy.resolve(own.getFileName()) : own;
         try {
-            if (!isAlone) {
+            if (isMember) {
                 FileUtils.delete(copy); // A killed command may have left its copy behind.
                 closing.push(() -> FileUtils.delete(copy));
+                OfflineLogCopy.write(own, log, id);
             }
-            omittedEntries =
-                    isAlone
-                            ? OptionalLong.empty()
-                            : OptionalLong.of(OfflineLogCopy.write(own, log, id, whole));
             RaftSettings raft = ComponentSettings.standard().raft(log, id);
             DurableStorage.Factory storage = () -> DataFolderStorage.open(raft, Optional.empty());
             Optional<LoadedSettings> settings = database.read();
@@ -129,20 +122,20 @@ public final class OfflineNode implements AutoCloseable {
         return log;
     }
 
-    /**
-     * Writes a backup. Returns how many entries at the end of the Raft log were left out because
-     * they may be uncommitted. The result is empty for a standalone node.
-     */
-    OptionalLong backUp(Path file) throws IOException {
+    /** Returns whether the folder belongs to a cluster with other members. */
+    boolean isMember() {
+        return isMember;
+    }
+
+    void backUp(Path file) throws IOException {
         try (Backup backup = backups.take().toCompletableFuture().join();
                 OutputStream out = Files.newOutputStream(file)) {
             backup.writeTo(out);
-            return omittedEntries;
         }
     }
 
-    AccessView accounts() {
-        return Objects.requireNonNull(loaded).snapshot().toCompletableFuture().join().access();
+    StateSnapshot state() {
+        return Objects.requireNonNull(loaded).snapshot().toCompletableFuture().join();
     }
 
     @Override

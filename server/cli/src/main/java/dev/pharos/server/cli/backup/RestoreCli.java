@@ -10,7 +10,7 @@ import dev.pharos.server.cli.options.DataFolderOption;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.spi.PhrasedException;
-import dev.pharos.server.storage.ConflictPolicy;
+import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import dev.pharos.server.storage.RestorePolicy;
 import dev.pharos.server.text.ShellWords;
 import java.io.IOException;
@@ -73,9 +73,15 @@ public final class RestoreCli implements Callable<Integer> {
         }
         try (DataFolder folder = openFolder()) {
             RestorePolicy policy = policy(folder);
+            PreviousData previous = new PreviousData(folder, format);
+            previous.requireStoppedCluster();
+            Optional<StateSnapshot> state = previous.load();
+            state.ifPresent(old -> previous.compare(old, backupSummary));
             Optional<AccessView> dropped =
                     policy == RestorePolicy.KEEP
-                            ? Optional.of(accountsIn(folder).orElse(backupSummary.accounts()))
+                            ? Optional.of(
+                                    state.flatMap(RestoreCli::accountsIn)
+                                            .orElse(backupSummary.accounts()))
                             : Optional.empty();
             Optional<Path> aside = BackupRestorer.restoreTo(folder, file, force, policy);
             if (dropped.isPresent()) {
@@ -165,23 +171,8 @@ public final class RestoreCli implements Callable<Integer> {
      * Returns the accounts in the data that the restore replaces. They include the changes that the
      * database has missed during an outage.
      */
-    private Optional<AccessView> accountsIn(DataFolder folder) throws IOException {
-        if (!force || !folder.hasData()) {
-            return Optional.empty();
-        }
-        try (var node =
-                new OfflineNode(folder, /* whole= */ true, Optional::empty, ConflictPolicy.STOP)) {
-            return Optional.of(node.accounts()).filter(accounts -> !accounts.users().isEmpty());
-        } catch (IOException | RuntimeException damaged) {
-            // A damaged folder is a common reason for a restore, so it must not stop the restore.
-            format.note(
-                    new Phrase(
-                                    "the accounts in the previous data cannot be"
-                                            + " read, so the node will compare the database"
-                                            + " with the backup: {reason}")
-                            .with("reason", Phrase.messageOf(damaged)));
-            return Optional.empty();
-        }
+    private static Optional<AccessView> accountsIn(StateSnapshot state) {
+        return Optional.of(state.access()).filter(accounts -> !accounts.users().isEmpty());
     }
 
     /**

@@ -447,7 +447,7 @@ public final class NodeClient {
     private void encrypt(HttpsURLConnection connection, ClientTls certificates) throws IOException {
         SSLSocketFactory made = sockets;
         if (made == null) {
-            made = isOwnNode ? certificates.socketsToOwnNode() : certificates.sockets();
+            made = isOwnNode ? certificates.unverifiedSockets() : certificates.sockets();
             sockets = made; // All requests share one factory, so that they reuse the TLS session.
         }
         connection.setSSLSocketFactory(made);

@@ -82,7 +82,7 @@ final class MigrateMergeCli implements Callable<Integer> {
             restore.get().complete();
         }
         try {
-            new OfflineNode(folder, false, () -> Optional.of(loaded), policy).close();
+            new OfflineNode(folder, () -> Optional.of(loaded), policy).close();
         } catch (IOException e) {
             if (restore.isPresent()) {
                 restore.get().write();

@@ -30,16 +30,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The command {@code cluster}, which forms a cluster, checks a list of nodes, transfers the
- * leadership, or prints the cluster's secret.
+ * The command {@code cluster}, which forms or recovers a cluster, checks a list of nodes, transfers
+ * the leadership, or prints the cluster's secret.
  */
 @Command(
         name = "cluster",
+        subcommands = RecoverCli.class,
         description =
-                "Form a cluster, check a list of nodes, change the leader, or print the cluster"
+                "Form or recover a cluster, check a list of nodes, change the leader, or print the cluster"
                         + " secret.",
         footer = {
             "  pharos cluster form --without 10.0.0.13:8848",
+            "  pharos cluster recover",
             "  pharos cluster check conf/cluster.conf.new",
             "  pharos cluster transfer-leader 10.0.0.12:8848",
             "  pharos cluster token >> conf/application.properties"
@@ -51,7 +53,7 @@ public final class ClusterCli {
 
     @Command(
             description =
-                    "Form a new cluster, even if some of the nodes in cluster.conf do not answer.")
+                    "Form a new cluster, even if some of the nodes in cluster.conf do not answer. The cluster does not get the data of these nodes, so the command refuses while one of them is running.")
     void form(
             @Mixin NodeCommand command,
             @Option(
@@ -70,7 +72,9 @@ public final class ClusterCli {
         node.requireSuccess(response);
         command.result(json -> json.text("without", nodes));
         command.line(
-                new Phrase("the cluster forms without waiting for {nodes}").with("nodes", nodes));
+                new Phrase(
+                                "the cluster forms without waiting for {nodes}. If such a node has data, the cluster does not get that data")
+                        .with("nodes", nodes));
     }
 
     @Command(

@@ -89,14 +89,16 @@ sealed interface ClusterFormation {
         Optional<String> cluster =
                 observation.seeds().stream()
                         .filter(SeedStatus::reached)
-                        .flatMap(seed -> seed.cluster().stream())
+                        .flatMap(seed -> seed.clusterOfData().stream())
                         .findFirst();
         if (cluster.isPresent() && observation.isComplete()) {
             return new Join(cluster.get());
         }
-        return cluster.isPresent()
-                ? Waiting.briefly(new Phrase("this node is contacting the listed nodes"))
-                : decideWithoutData(observation);
+        return cluster.isPresent() ? contacting() : decideWithoutData(observation);
+    }
+
+    private static Waiting contacting() {
+        return Waiting.briefly(new Phrase("this node is contacting the listed nodes"));
     }
 
     /**
@@ -109,7 +111,9 @@ sealed interface ClusterFormation {
             return Optional.of(new Refuse(new ClusterFindings(observation).copy(copy.get())));
         }
         List<SeedStatus> clusters =
-                observation.seeds().stream().filter(seed -> seed.cluster().isPresent()).toList();
+                observation.seeds().stream()
+                        .filter(seed -> seed.clusterOfData().isPresent())
+                        .toList();
         List<SeedStatus> filled =
                 observation.seeds().stream()
                         .filter(seed -> !observation.isSelf(seed) && seed.cluster().isEmpty())
@@ -174,8 +178,11 @@ sealed interface ClusterFormation {
                 counted.stream()
                         .filter(seed -> !observation.isSelf(seed) && seed.report().isEmpty())
                         .toList();
-        return missing.isEmpty()
-                ? decideWithAllPresent(observation, counted)
+        if (missing.isEmpty()) {
+            return decideWithAllPresent(observation, counted);
+        }
+        return missing.stream().allMatch(seed -> seed.reached() && seed.sighting().isEmpty())
+                ? contacting()
                 : new Waiting(notFounded(observation, counted, missing));
     }
 
@@ -204,6 +211,7 @@ sealed interface ClusterFormation {
         }
         String entries =
                 missing.stream()
+                        .filter(seed -> !seed.reached())
                         .map(seed -> seed.seed().address().toString())
                         .collect(Collectors.joining(","));
         return FindingKind.NOT_FOUNDED
@@ -216,9 +224,9 @@ sealed interface ClusterFormation {
 
     private static Phrase describeMissing(SeedStatus seed) {
         Phrase reason =
-                seed.reached()
+                seed.reached() && seed.sighting().isEmpty()
                         ? new Phrase("it has not reported its node list yet")
-                        : seed.problem().phrase();
+                        : seed.reason();
         return new Phrase("{node} ({reason})").with("node", seed.seed()).with("reason", reason);
     }
 

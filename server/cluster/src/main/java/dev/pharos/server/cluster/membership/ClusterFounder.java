@@ -3,7 +3,10 @@ package dev.pharos.server.cluster.membership;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.ClusterStateFile.Stage;
+import dev.pharos.server.cluster.report.ClusterFindings;
 import dev.pharos.server.cluster.report.ClusterObservation;
+import dev.pharos.server.cluster.report.NodeReport;
+import dev.pharos.server.cluster.report.SeedStatus;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.cluster.SeedNodes;
@@ -11,6 +14,7 @@ import dev.pharos.server.spi.finding.Findings.Finding;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,8 +59,11 @@ final class ClusterFounder {
         return excluded;
     }
 
-    /** Allows the cluster to form without the nodes whose addresses are in {@code text}. */
-    void formWithout(String text) {
+    /**
+     * Allows the cluster to form without the nodes whose addresses are in {@code text}. Refuses if
+     * one of these nodes is running and may have data.
+     */
+    void formWithout(String text, ClusterObservation observation) {
         Optional<String> cluster = parts.stateFile().content().cluster();
         if (cluster.isPresent()) {
             throw FaultException.failedPrecondition(
@@ -76,8 +83,67 @@ final class ClusterFounder {
                                 .with("seeds", parts.seedWatcher().current().seeds()));
             }
         }
+        requireNoData(seeds, observation);
         excluded = Optional.of(excluded.map(before -> before.union(seeds)).orElse(seeds));
         LOG.info("the cluster may now form without the missing nodes: without={}", seeds);
+    }
+
+    private static void requireNoData(SeedNodes nodes, ClusterObservation observation) {
+        for (SeedNode node : nodes.seeds()) {
+            Optional<SeedStatus> running =
+                    observation
+                            .findAt(node.address())
+                            .filter(seed -> seed.isRunning() && !observation.isSelf(seed))
+                            .filter(seed -> seed.report().filter(NodeReport::empty).isEmpty());
+            if (running.isPresent()) {
+                throw FaultException.unavailable(
+                        new Phrase(
+                                        "no cluster was founded, because {node} is running, and the cluster would not get its data")
+                                .with("node", node),
+                        new ClusterFindings(observation)
+                                .specialRemedies(List.of(running.get()))
+                                .orElse(new Phrase("try again in a moment")));
+            }
+        }
+    }
+
+    /**
+     * Lets a node without data wait for a cluster only while it reaches a node with that cluster's
+     * data. Otherwise the cluster may no longer exist, so the node decides again like a new node.
+     *
+     * @return whether the node has left its cluster, or has returned to it
+     */
+    boolean reconsider(ClusterObservation observation) {
+        Optional<String> cluster = observation.own().cluster();
+        if (!observation.own().empty()) {
+            // A leader that had begun to add this node can send its log at any time.
+            boolean hasReturned = parts.stateFile().recall();
+            if (hasReturned) {
+                String id = parts.stateFile().content().cluster().orElseThrow();
+                parts.connections().setCluster(id);
+                formation = new ClusterFormation.Join(id);
+            }
+            return hasReturned;
+        }
+        if (cluster.isEmpty()
+                || !observation.isComplete()
+                || observation.hasLeader()
+                || observation.seeds().stream()
+                        .anyMatch(
+                                seed ->
+                                        !observation.isSelf(seed)
+                                                && seed.clusterOfData().equals(cluster))) {
+            return false;
+        }
+        LOG.info(
+                "no longer waiting for cluster={}, because no reachable node has its data",
+                cluster.get());
+        parts.stateFile().forget();
+        parts.connections().leaveCluster();
+        formation =
+                ClusterFormation.Waiting.briefly(
+                        new Phrase("this node is contacting the listed nodes"));
+        return true;
     }
 
     /**

@@ -17,6 +17,7 @@ import dev.pharos.server.spi.cluster.Maintenance;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.RaftControl;
 import dev.pharos.server.spi.cluster.RaftRole;
+import dev.pharos.server.spi.cluster.RecoveryPlan;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -62,6 +63,12 @@ public record ClusterMaintenance(
     @Override
     public ListPreview preview(Optional<String> list) {
         return membership.preview(list);
+    }
+
+    @Override
+    public RecoveryPlan recover(boolean isConfirmed) {
+        FaultException.throwIfPresent(membership.removedReason());
+        return membership.recovery().run(isConfirmed);
     }
 
     @Override

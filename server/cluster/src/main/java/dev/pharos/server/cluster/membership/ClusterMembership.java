@@ -8,15 +8,18 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.ClusterStateFile.Stage;
 import dev.pharos.server.cluster.report.ClusterFindings;
 import dev.pharos.server.cluster.report.ClusterObservation;
+import dev.pharos.server.cluster.report.HttpAnswers;
+import dev.pharos.server.cluster.report.HttpProbe;
 import dev.pharos.server.cluster.report.NodeReport;
 import dev.pharos.server.cluster.report.NodeReports;
 import dev.pharos.server.cluster.report.NodeTrouble;
+import dev.pharos.server.cluster.report.SeedResolver;
+import dev.pharos.server.cluster.report.SeedStatus;
 import dev.pharos.server.cluster.seed.SeedList;
 import dev.pharos.server.cluster.seed.SeedListReader;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
-import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.StageFailures;
@@ -65,6 +68,9 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     private final MemberAddresses addresses;
     private final PeerCapabilities peers;
     private final ClusterFounder founder;
+    private final HttpAnswers httpAnswers;
+    private final Exclusion exclusion;
+    private final ClusterRecovery recovery;
     private final MembershipChanger changer;
     private final Steadiness steadiness;
     private final RepeatingTimer rounds = new RepeatingTimer();
@@ -72,7 +78,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     private final AtomicInteger requestedRounds = new AtomicInteger();
     private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
     private volatile @Nullable ConsensusGroup group;
-    private volatile boolean empty = true;
+    private volatile boolean hadData;
     private volatile boolean isDeciding;
 
     /** Whether the last write of the state file failed, which leaves the file out of date. */
@@ -81,7 +87,6 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     private volatile StateMemoryLimits peerMemoryLimits = StateMemoryLimits.NONE;
     private volatile NodeTrouble trouble = NodeTrouble.NONE;
     private volatile IntSupplier usedLevel = FeatureLevel.FIRST::number;
-    private volatile Optional<Fault> removedReason = Optional.empty();
 
     private volatile MembershipObserver observer = _ -> {};
 
@@ -137,7 +142,8 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
             SeedListWatcher seedWatcher,
             ClusterStateFile stateFile,
             FoundingHook foundingHook,
-            Memory memory) {}
+            Memory memory,
+            HttpProbe probe) {}
 
     /**
      * The memory that is available for replicated state.
@@ -180,6 +186,11 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
                         this::requestRound);
         this.addresses = new MemberAddresses(stateFile, reports, connections, this::requestRound);
         this.peers = new PeerCapabilities(self.id(), reports, stateFile, this::voters);
+        this.httpAnswers = new HttpAnswers(runtime, dependencies.probe(), this::requestRound);
+        this.exclusion = new Exclusion(self, stateFile, addresses);
+        this.recovery =
+                new ClusterRecovery(
+                        runtime, dependencies, this::freshStatus, this::group, this::requestRound);
     }
 
     /**
@@ -192,13 +203,12 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
      */
     public void start(ConsensusGroup raftGroup, boolean hasData) throws IOException {
         group = raftGroup;
-        empty = !hasData;
+        hadData = hasData;
         Stage stage = stateFile.content().stage();
         stateFile.requireLog(hasData);
         stateFile.content().cluster().ifPresent(connections::setCluster);
-        if (stage == Stage.REMOVED) {
-            setRemoved(true);
-        }
+        exclusion.start();
+        recovery.start();
         reports.start();
         addresses.start(this::observe);
         connections.addStatusListener(this::requestRound);
@@ -225,6 +235,11 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         if (now instanceof ClusterFormation.Refuse refused
                 && (observation.findDuplicate().isPresent() || stage == Stage.NONE)) {
             throw new FindingException(refused.finding());
+        }
+        // A member that was left behind must not serve its old data even for a moment.
+        if (observation.findSuccessor().isPresent()
+                && (stage == Stage.MEMBER || stage == Stage.REMOVED)) {
+            exclusion.update(observation);
         }
         switch (stage) {
             case NONE -> founder.found(group());
@@ -287,9 +302,13 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         usedLevel = level;
     }
 
-    /** Returns the error for clients if this node was removed from its cluster. */
+    /** Returns the error for clients if the cluster has gone on without this node. */
     Optional<Fault> removedReason() {
-        return removedReason;
+        return exclusion.reason();
+    }
+
+    ClusterRecovery recovery() {
+        return recovery;
     }
 
     /** Returns the lowest memory limits of all other nodes. */
@@ -304,7 +323,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
 
     @Override
     public void formWithout(String text) {
-        founder.formWithout(text);
+        founder.formWithout(text, freshStatus().observation());
         requestRound();
     }
 
@@ -380,6 +399,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     private void round() {
         addresses.connectTo(seeds());
         peerMemoryLimits = peers.smallestLimits(memory.assumed());
+        httpAnswers.refresh(connectionStatuses());
         ClusterObservation observation = observe();
         if (observation.isComplete()) {
             firstRound.complete(null);
@@ -391,7 +411,9 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
             return;
         }
         try {
-            if (stateFile.content().stage() == Stage.NONE) {
+            if (founder.reconsider(observation) || recovery.advance(observation)) {
+                requestRound();
+            } else if (stateFile.content().stage() == Stage.NONE) {
                 founder.form(group(), observation);
             } else {
                 updateMembership(observation);
@@ -414,9 +436,12 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
      */
     private void updateMembership(ClusterObservation observation) {
         addresses.lookUp(observation);
-        setRemoved(isRemoved(observation));
+        exclusion.update(observation);
+        if (exclusion.isLeftBehind()) {
+            return;
+        }
         try {
-            addresses.save(observation, voters(), isLeading(), removedReason.isPresent());
+            addresses.save(observation, voters(), isLeading(), exclusion.isRemoved());
             isFileOutdated = false;
             if (isLeading()) {
                 changer.change(group(), membership(observation));
@@ -427,51 +452,6 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
                         "cannot save the addresses of the members, will retry: {}", e.getMessage());
             }
             isFileOutdated = true;
-        }
-    }
-
-    /**
-     * Returns whether this node was removed from its cluster. It checks the Raft log and also the
-     * answers of other nodes, because this node may have been down during its removal.
-     *
-     * <p>Always returns false if the node list is a DNS name. A removed node reports "not ready",
-     * and a DNS name such as a Kubernetes service then drops its address. The node could then never
-     * be added again.
-     */
-    private boolean isRemoved(ClusterObservation observation) {
-        if (observation.votesWithLeader() || observation.seedList().dnsName().isPresent()) {
-            return false;
-        }
-        List<NodeId> voters = observation.own().voters();
-        boolean isOut = !voters.isEmpty() && !voters.contains(self.id());
-        return removedReason.isPresent()
-                || (stateFile.content().stage() == Stage.MEMBER
-                        && (isOut || addresses.isUnknownToMembers()));
-    }
-
-    private void setRemoved(boolean isRemoved) {
-        if (isRemoved == removedReason.isPresent()) {
-            return;
-        }
-        String cluster = stateFile.content().cluster().orElseThrow();
-        if (isRemoved) {
-            NodeAddress own = stateFile.content().known().getOrDefault(self.id(), self.address());
-            Finding finding =
-                    FindingKind.NODE_REMOVED
-                            .at(own)
-                            .with("cluster", cluster)
-                            .with("entry", addresses.entryAt(own));
-            founder.setFormation(new ClusterFormation.Refuse(finding));
-            removedReason =
-                    Optional.of(new Fault.Unavailable(finding.causeText(), finding.remedyText()));
-            LOG.info(
-                    "this node was removed from the cluster and no longer serves clients:"
-                            + " cluster={}",
-                    cluster);
-        } else {
-            founder.setFormation(new ClusterFormation.Join(cluster));
-            removedReason = Optional.empty();
-            LOG.info("this node is a member again and serves clients: cluster={}", cluster);
         }
     }
 
@@ -510,7 +490,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
                         content.cluster(),
                         seedList.seeds(),
                         seedList.source(),
-                        empty && content.stage() == Stage.NONE,
+                        isEmpty(content.stage()),
                         founder.excluded(),
                         status(),
                         voters(),
@@ -519,8 +499,28 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
                         trouble,
                         Optional.empty(),
                         observer.details());
-        return new ClusterObservation(
-                self, own, seedList, reports.statuses(seeds(), self::isSameRun));
+        var resolver =
+                new SeedResolver(
+                        self,
+                        content.known(),
+                        connections.callers(),
+                        httpAnswers::of,
+                        timing.portOffset(),
+                        runtime.steadyMillis());
+        return new ClusterObservation(self, own, seedList, resolver.resolve(connectionStatuses()));
+    }
+
+    private List<SeedStatus> connectionStatuses() {
+        return reports.statuses(seeds(), self::isSameRun);
+    }
+
+    /**
+     * Returns whether this node has no data. Each Raft log begins with an entry that names the
+     * voters.
+     */
+    private boolean isEmpty(Stage stage) {
+        return (stage == Stage.NONE || stage == Stage.JOINING)
+                && (status().isPresent() ? voters().isEmpty() : !hadData);
     }
 
     /**
@@ -530,7 +530,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
      * @param text the node list, or empty to use this node's own list
      */
     ListPreview preview(Optional<String> text) {
-        if (!voters().contains(self.id()) || removedReason.isPresent()) {
+        if (!voters().contains(self.id()) || removedReason().isPresent()) {
             throw new FaultException(noLeader());
         }
         SeedListReader reader = seedWatcher.reader();
@@ -556,9 +556,18 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         return new MembershipStatus(
                 observe(),
                 reports.lastReports(),
-                founder.formation(),
+                exclusion
+                        .finding()
+                        .<ClusterFormation>map(ClusterFormation.Refuse::new)
+                        .orElseGet(founder::formation),
                 stateFile.content(),
                 timing.portOffset(),
                 runtime.steadyMillis());
+    }
+
+    /** Returns the status after asking each absent node over HTTP. Blocks. */
+    private MembershipStatus freshStatus() {
+        httpAnswers.refreshNow(connectionStatuses());
+        return currentStatus();
     }
 }

@@ -33,6 +33,9 @@ public final class ClusterStateFile {
     private final Path file;
     private volatile Content content;
 
+    /** The content of the file while {@link #forget} hides it. */
+    private volatile Optional<Content> hidden = Optional.empty();
+
     /**
      * How far this node has come in becoming a member. Do not rename the constants, because their
      * names are stored in the file.
@@ -126,6 +129,24 @@ public final class ClusterStateFile {
                         new ChecksummedFile(path, KIND)
                                 .write(parts -> parts.accept(FORMAT.encode(next))));
         content = next;
+        hidden = Optional.empty();
+    }
+
+    /**
+     * Makes the content blank, without changing the file. With a blank file, the files of the empty
+     * Raft log would look like the data of a standalone node after a restart.
+     */
+    void forget() {
+        hidden = Optional.of(content);
+        content = Content.BLANK;
+    }
+
+    /** Undoes {@link #forget}. Returns false if the content is not forgotten. */
+    boolean recall() {
+        Optional<Content> before = hidden;
+        before.ifPresent(stored -> content = stored);
+        hidden = Optional.empty();
+        return before.isPresent();
     }
 
     private static Content read(Path file) throws IOException {

@@ -10,11 +10,24 @@ import java.util.concurrent.CompletionStage;
 /**
  * The operations on the Raft group that cluster membership needs. Until {@link #bootstrap} or
  * {@link #join} is called, this node does not take part in the group, and refuses durable writes.
- * Call exactly one of these two methods, and only once.
+ * Call one of these methods again only while the log is empty.
  *
- * <p>Thread-safe. Only {@link #bootstrap} and {@link #join} block.
+ * <p>Thread-safe. Only {@link #bootstrap}, {@link #join}, {@link #logEnd} and {@link #force} block.
  */
 public interface ConsensusGroup {
+    /**
+     * The last entry of a log. Raft prefers the log with the higher end, because it has all
+     * committed entries of the other log.
+     */
+    record LogEnd(long term, long index) implements Comparable<LogEnd> {
+        @Override
+        public int compareTo(LogEnd other) {
+            return term != other.term
+                    ? Long.compare(term, other.term)
+                    : Long.compare(index, other.index);
+        }
+    }
+
     /**
      * Starts as the only member of a new group, or continues with an existing log.
      *
@@ -45,6 +58,16 @@ public interface ConsensusGroup {
      * be retried.
      */
     CompletionStage<Void> change(MembershipChange change);
+
+    /** Returns the end of this node's log, including the entries that may not be committed. */
+    LogEnd logEnd();
+
+    /**
+     * Replaces the voters without the consent of a majority, and makes this node their leader. Its
+     * whole log is then committed. The caller must keep the other former voters away from the
+     * group.
+     */
+    void force(List<NodeId> voters);
 
     /** Returns the Raft status of this node, or empty before the group is started. */
     Optional<RaftStatus> status();

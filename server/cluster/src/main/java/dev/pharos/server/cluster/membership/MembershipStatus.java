@@ -125,15 +125,14 @@ public record MembershipStatus(
 
     private Explanation ofMember() {
         List<NodeId> voters = observation.own().voters();
-        List<NodeId> missing =
-                voters.stream().filter(voter -> !observation.reaches(voter)).toList();
+        List<NodeId> missing = missing();
         int here = voters.size() - missing.size();
         int needed = voters.size() / 2 + 1;
         Phrase count = COUNT.with("here", here).with("all", voters.size()).with("needed", needed);
         if (here < needed) {
             long away = missing.stream().filter(node -> !isEmptied(node)).count();
             return new Explanation(
-                    here + away < needed
+                    here + away < needed && specialRemedies(missing).isEmpty()
                             ? FindingKind.MAJORITY_WIPED
                                     .at(PLACE)
                                     .with("missing", describe(missing))
@@ -162,10 +161,36 @@ public record MembershipStatus(
         return soon(Phrase.clauses(List.of(detailed(step, missing), count)));
     }
 
+    /** Returns the voters that this node does not reach. */
+    List<NodeId> missing() {
+        return observation.own().voters().stream()
+                .filter(voter -> !observation.reaches(voter))
+                .toList();
+    }
+
+    /** Returns the remedies for those of the members that are running, but unreachable. */
+    Optional<Phrase> specialRemedies(List<NodeId> members) {
+        return new ClusterFindings(observation)
+                .specialRemedies(
+                        members.stream().flatMap(node -> findStatus(node).stream()).toList());
+    }
+
+    /** Returns the address at which a node is listed, or else the node's id. */
+    String nameOf(NodeId node) {
+        return observation
+                .findNode(node)
+                .map(seed -> seed.seed().address())
+                .or(() -> Optional.ofNullable(content.known().get(node)))
+                .or(
+                        () ->
+                                Optional.of(observation.ownAddress())
+                                        .filter(_ -> node.equals(observation.self().id())))
+                .map(NodeAddress::toString)
+                .orElse(node.value());
+    }
+
     private Finding noMajority(List<NodeId> missing, Phrase count) {
-        List<SeedStatus> seeds =
-                missing.stream().flatMap(node -> findStatus(node).stream()).toList();
-        Optional<Phrase> remedies = new ClusterFindings(observation).specialRemedies(seeds);
+        Optional<Phrase> remedies = specialRemedies(missing);
         if (remedies.isPresent()) {
             return FindingKind.MAJORITY_BLOCKED
                     .at(PLACE)
@@ -219,18 +244,26 @@ public record MembershipStatus(
     }
 
     /**
-     * Returns whether another node now runs at the member's address, which happens when a member
+     * Returns whether a new node now runs at the member's address, which happens when a member
      * restarts with an empty data folder.
      */
     private boolean isEmptied(NodeId node) {
-        return findStatus(node).filter(s -> s.reached() && !s.isOf(node)).isPresent();
+        return findStatus(node)
+                .filter(s -> s.reached() && observation.own().voters().stream().noneMatch(s::isOf))
+                .isPresent();
     }
 
     private Optional<SeedStatus> findStatus(NodeId node) {
         NodeAddress known = content.known().get(node);
         return observation
                 .findNode(node)
-                .or(() -> Optional.ofNullable(known).flatMap(observation::findAt));
+                .or(() -> Optional.ofNullable(known).flatMap(observation::findAt))
+                // Another member may have got the address.
+                .filter(
+                        seed ->
+                                seed.isOf(node)
+                                        || observation.own().voters().stream()
+                                                .noneMatch(seed::isOf));
     }
 
     private Phrase describe(NodeId node) {
@@ -248,6 +281,6 @@ public record MembershipStatus(
                 : new Phrase("{node} has been unreachable for {time} s ({reason})")
                         .with("node", seed.seed())
                         .with("time", (nowMillis - seed.sinceMillis()) / 1000)
-                        .with("reason", seed.problem().phrase());
+                        .with("reason", seed.reason());
     }
 }

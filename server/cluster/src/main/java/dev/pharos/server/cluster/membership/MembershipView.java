@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Cluster status, derived from this node's view of the membership. */
@@ -139,7 +138,17 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
     private static Node other(MembershipStatus current, SeedStatus seed) {
         Duration since = Duration.ofMillis(Math.max(0, current.nowMillis() - seed.sinceMillis()));
         NodeAddress address = seed.seed().address();
-        Optional<NodeId> id = seed.id().or(() -> previousId(current, address));
+        // The state file can still have the old address of a node that is shown elsewhere.
+        Optional<NodeId> id =
+                seed.id()
+                        .or(
+                                () ->
+                                        seed.lastId(current.content().known())
+                                                .filter(
+                                                        last ->
+                                                                !isShown(
+                                                                        current.observation(),
+                                                                        last)));
         Optional<RaftStatus> last = id.map(current.lastReports()::get).flatMap(NodeReport::status);
         return new Node(
                 address,
@@ -150,22 +159,15 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
                         .orElseGet(() -> seed.seed().peerPort(current.portOffset())),
                 liveness(seed, id.isPresent(), since),
                 since,
-                seed.report()
-                        .map(report -> report.trouble().text())
-                        .orElse(seed.problem().phrase()),
+                seed.report().map(report -> report.trouble().text()).orElse(seed.reason()),
                 seed.report()
                         .flatMap(NodeReport::status)
                         .or(() -> last.map(RaftStatus::withUnknownRole)));
     }
 
-    /**
-     * Returns the id of the node that was last known at this address, according to the state file.
-     */
-    private static Optional<NodeId> previousId(MembershipStatus current, NodeAddress address) {
-        return current.content().known().entrySet().stream()
-                .filter(entry -> entry.getValue().equals(address))
-                .map(Map.Entry::getKey)
-                .findFirst();
+    /** Returns whether a node is this node, or has an entry with a handshake. */
+    private static boolean isShown(ClusterObservation observation, NodeId node) {
+        return node.equals(observation.self().id()) || observation.findNode(node).isPresent();
     }
 
     private static PeerLiveness liveness(SeedStatus seed, boolean isKnown, Duration since) {

@@ -7,13 +7,11 @@ import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.raft.history.HistoryFiles;
 import dev.pharos.server.cluster.raft.member.RaftMember;
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
 import dev.pharos.server.cluster.raft.snapshot.BackupFile;
 import dev.pharos.server.cluster.raft.snapshot.DurableSnapshotStorage;
-import dev.pharos.server.cluster.raft.storage.AppliedIndexFile;
 import dev.pharos.server.cluster.raft.storage.Disk;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
 import dev.pharos.server.cluster.raft.storage.FileDisk;
@@ -34,9 +32,12 @@ import java.util.stream.Stream;
 /**
  * Copies the data of a stopped cluster member into a folder that a standalone node can open.
  *
- * <p>The copied Raft log ends with the last entry that the member knew to be committed. One more
- * entry is appended, which removes all other members from the Raft group. So a node that opens the
- * copy becomes the leader immediately. The member's own folder is not changed.
+ * <p>The whole Raft log is copied, because a leader may have acknowledged entries that this member
+ * does not know to be committed. That is a valid state: as the leader, this member would have
+ * committed its whole log.
+ *
+ * <p>One more entry is appended, which removes all other members from the Raft group. So a node
+ * that opens the copy becomes the leader immediately. The member's own folder is not changed.
  */
 public final class OfflineLogCopy {
 
@@ -53,20 +54,16 @@ public final class OfflineLogCopy {
      *
      * @param member the Raft folder of a stopped member
      * @param self the id of the member
-     * @param whole whether to also copy the last log entries, which may not be committed
-     * @return the number of log entries that were left out
      * @throws IOException if the copy cannot be made, with a one-line reason
      */
-    public static long write(Path member, Path copy, String self, boolean whole)
-            throws IOException {
+    public static void write(Path member, Path copy, String self) throws IOException {
         RaftMember.prepareLibrary();
         RaftMemberSettings settings = RaftMemberSettings.stopped(self, member);
         if (!settings.hasData()) {
-            throw new PhrasedException(
-                    new Phrase("{folder} has no cluster data yet").with("folder", member));
+            throw noData(member);
         }
         copy(settings, copy);
-        return new OfflineLogCopy(RaftMemberSettings.stopped(self, copy)).truncate(whole);
+        new OfflineLogCopy(RaftMemberSettings.stopped(self, copy)).leaveGroup(member);
     }
 
     /**
@@ -90,7 +87,7 @@ public final class OfflineLogCopy {
         }
     }
 
-    private long truncate(boolean whole) throws IOException {
+    private void leaveGroup(Path original) throws IOException {
         var listener = new VoteStorage.Listener(DiskSpaceListener.NONE, _ -> {}, new WriteTimer());
         long term = VoteStorage.open(disk, listener).getTerm();
         try (SegmentLog log =
@@ -99,45 +96,23 @@ public final class OfflineLogCopy {
                         SegmentLogSettings.STANDARD,
                         Histogram.ofTimes(),
                         (_, _) -> {})) {
-            long last = log.lastIndex();
-            long known = whole ? last : Math.min(lastServedIndex(), last);
-            long end = Math.max(snapshot(log), known);
-            long left = 0;
-            for (long index = end + 1; index <= last; index++) {
-                left += isWrite(log.read(index).orElseThrow()) ? 1 : 0;
-            }
+            long end = Math.max(snapshot(log), log.lastIndex());
             if (end == 0) {
-                throw new PhrasedException(
-                        new Phrase(
-                                        "there is nothing to back up, because this node has no Raft"
-                                                + " log entry that is known to be committed. Its"
-                                                + " log has {count} entries that the cluster may"
-                                                + " never have committed. To back them up anyway,"
-                                                + " add --unconfirmed")
-                                .with("count", left));
+                throw noData(original);
             }
-            log.truncateAfter(end);
             if (log.lastIndex() < end) {
                 // The snapshot is newer than the last log entry, which happens if the leader sent
                 // the snapshot. Start an empty log at the first index after the snapshot.
                 log.reset(end + 1);
             }
             log.append(List.of(alone(end + 1, term)));
-            return left;
         }
     }
 
-    /**
-     * Returns the index of the last entry that the member has applied and shown to clients. This
-     * entry is known to be committed, because a member applies only committed entries.
-     */
-    private long lastServedIndex() throws IOException {
-        AppliedIndexFile appliedIndex = new AppliedIndexFile(disk);
-        try {
-            return appliedIndex.before().orElse(0);
-        } finally {
-            appliedIndex.close();
-        }
+    /** Returns the failure for a node that has never received the cluster's data. */
+    private static IOException noData(Path member) {
+        return new PhrasedException(
+                new Phrase("{folder} has no cluster data yet").with("folder", member));
     }
 
     /** Returns the index of the last entry in the newest snapshot, or 0 if there is no snapshot. */
@@ -157,13 +132,6 @@ public final class OfflineLogCopy {
         try (BackupFile files = BackupFile.of(newest, 0)) {
             return files.index();
         }
-    }
-
-    private static boolean isWrite(byte[] record) {
-        LogEntry entry = LogEntryV2CodecFactory.getInstance().decoder().decode(record);
-        return entry != null
-                && entry.getType() == EntryType.ENTRY_TYPE_DATA
-                && !entry.getData().equals(CommandBatchCodec.emptyEntry());
     }
 
     private byte[] alone(long index, long term) {

@@ -47,17 +47,47 @@ record RaftGroup(
 
     @Override
     public void bootstrap() throws IOException {
-        begin(settings.founders());
+        if (log.member().isPresent()) {
+            force(List.of(new NodeId(settings.self())));
+        } else {
+            begin(settings.founders());
+        }
     }
 
     @Override
     public void join() throws IOException {
-        begin(List.of());
+        if (log.member().isEmpty()) {
+            begin(List.of());
+        }
     }
 
     private void begin(List<String> founders) throws IOException {
         log.beginInGroup(founders);
         leaderTracker.changed();
+    }
+
+    @Override
+    public LogEnd logEnd() {
+        return log.member().map(RaftMember::logEnd).orElse(new LogEnd(0, 0));
+    }
+
+    @Override
+    public void force(List<NodeId> voters) {
+        log.member().orElseThrow().force(voters.stream().map(NodeId::value).toList());
+        campaignUntilLed(log.member().orElseThrow());
+        leaderTracker.changed();
+    }
+
+    /**
+     * Starts elections without a pre-vote until there is a leader. In a pre-vote, this node could
+     * yield to another voter, which still counts the former voters and so cannot win.
+     */
+    private void campaignUntilLed(RaftMember member) {
+        if (leaderTracker.leader().isEmpty() && member.isActive()) {
+            member.startElection();
+            runtime.after(
+                    settings.electionTimeout(), runtime.tasks(), () -> campaignUntilLed(member));
+        }
     }
 
     @Override

@@ -76,6 +76,42 @@ public record ClusterFindings(ClusterObservation observation) {
      * result is empty if the connection is good, or if no connection has been attempted yet.
      */
     private Optional<Finding> connection(SeedStatus seed) {
+        return seed.sighting().map(seen -> sighted(seed, seen)).or(() -> problem(seed));
+    }
+
+    private Finding sighted(SeedStatus seed, Sighting sighting) {
+        NodeAddress place = seed.seed().address();
+        return switch (sighting) {
+            case Sighting.Standalone _ -> FindingKind.NODE_STANDALONE.at(place);
+            case Sighting.Running(int port) ->
+                    FindingKind.PEER_PORT_CLOSED
+                            .at(place)
+                            .with("port", port)
+                            .with("reason", seed.problem().phrase());
+            case Sighting.OneWay _ ->
+                    FindingKind.NOT_CALLED_BACK
+                            .at(observation.ownAddress())
+                            .with("port", observation.self().peerPort())
+                            .with("nodes", Phrase.list(oneWayNodes()));
+            case Sighting.Moved(NodeAddress now) ->
+                    (isNamed() ? FindingKind.NAME_HAS_OLD_ADDRESS : FindingKind.NODE_MOVED)
+                            .at(place)
+                            .with("address", now);
+        };
+    }
+
+    private List<NodeAddress> oneWayNodes() {
+        return observation.seeds().stream()
+                .filter(
+                        seed ->
+                                seed.sighting()
+                                        .filter(Sighting.OneWay.class::isInstance)
+                                        .isPresent())
+                .map(seed -> seed.seed().address())
+                .toList();
+    }
+
+    private Optional<Finding> problem(SeedStatus seed) {
         SeedNode place = seed.seed();
         Phrase reason = seed.problem().phrase();
         return Optional.ofNullable(
@@ -105,8 +141,8 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     /**
-     * Returns the remedies for nodes that are unreachable for an unusual reason, such as a wrong
-     * secret. The result is empty if the nodes are simply down or cut off from the network.
+     * Returns the remedies for nodes that are running but unreachable, for example because of a
+     * wrong secret. The result is empty if the nodes are simply down or cut off from the network.
      */
     public Optional<Phrase> specialRemedies(List<SeedStatus> missing) {
         List<Phrase> remedies =
@@ -121,11 +157,17 @@ public record ClusterFindings(ClusterObservation observation) {
 
     /**
      * Returns a warning that the node list mixes nodes of two clusters. The warning blames the
-     * cluster that has fewer nodes in the list.
+     * cluster that a recovery has replaced, or else the cluster that has fewer nodes in the list.
      */
     private Finding otherCluster(SeedStatus seed) {
         String ours = observation.own().cluster().orElse("");
         String theirs = seed.cluster().orElse("");
+        if (ClusterLineage.replaces(ours, theirs)) {
+            return replaced(seed.seed().address(), ours);
+        }
+        if (ClusterLineage.replaces(theirs, ours)) {
+            return replaced(observation.ownAddress(), theirs);
+        }
         List<Object> withUs = new ArrayList<>(List.of(observation.ownAddress()));
         List<Object> withThem = new ArrayList<>();
         for (SeedStatus one : observation.seeds()) {
@@ -147,6 +189,11 @@ public record ClusterFindings(ClusterObservation observation) {
                         .with("odd", theirs)
                         .with("others", Phrase.list(withUs))
                         .with("usual", ours);
+    }
+
+    /** Returns the finding about a member without which its cluster was recovered. */
+    public static Finding replaced(NodeAddress member, String recovered) {
+        return FindingKind.LEFT_BEHIND.at(member).with("cluster", recovered);
     }
 
     /**
@@ -276,9 +323,16 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     private static boolean needsSpecialRemedy(SeedStatus seed) {
-        return switch (seed.problem().kind()) {
-            case NONE, UNTRIED, SLOW, REFUSED, SILENT, FAILED, UNRESOLVED -> false;
-            case NOT_A_NODE, WRONG_SECRET, OTHER_VERSION, OTHER_CLUSTER, COPIED, NOT_LISTED -> true;
-        };
+        return seed.sighting().isPresent()
+                || switch (seed.problem().kind()) {
+                    case NONE, UNTRIED, SLOW, REFUSED, SILENT, FAILED, UNRESOLVED -> false;
+                    case NOT_A_NODE,
+                            WRONG_SECRET,
+                            OTHER_VERSION,
+                            OTHER_CLUSTER,
+                            COPIED,
+                            NOT_LISTED ->
+                            true;
+                };
     }
 }

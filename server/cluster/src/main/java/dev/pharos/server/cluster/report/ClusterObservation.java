@@ -85,8 +85,28 @@ public record ClusterObservation(
     /** Returns the node list entry of another process that uses the same node id as this node. */
     public Optional<SeedStatus> findDuplicate() {
         return seeds.stream()
+                .filter(seed -> !seed.isAbsent())
                 .filter(seed -> seed.handshake().filter(self::isCopyOf).isPresent())
                 .findFirst();
+    }
+
+    /** Returns the entry of a node that belongs to a recovered version of this node's cluster. */
+    public Optional<SeedStatus> findSuccessor() {
+        return own.cluster()
+                .flatMap(
+                        ours ->
+                                seeds.stream()
+                                        .filter(
+                                                seed ->
+                                                        seed.clusterOfData()
+                                                                .filter(
+                                                                        theirs ->
+                                                                                ClusterLineage
+                                                                                        .replaces(
+                                                                                                theirs,
+                                                                                                ours))
+                                                                .isPresent())
+                                        .findFirst());
     }
 
     /** Returns the node list entry of the given node. */

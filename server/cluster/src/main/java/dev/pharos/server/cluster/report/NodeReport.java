@@ -25,7 +25,8 @@ import java.util.Optional;
  * @param cluster the cluster that the node belongs to, or is waiting to be added to
  * @param seeds the node's node list
  * @param source the file or setting that the node list comes from
- * @param empty whether the node has never stored durable data
+ * @param empty whether the node has no durable data. Release 0.6.0 sends false while it waits to be
+ *     added.
  * @param excluded the listed nodes that an operator has excluded from founding the cluster
  * @param status the node's Raft status, or empty before it takes part in the Raft group
  * @param voters the voting members that the node knows

@@ -1,11 +1,14 @@
 package dev.pharos.server.cluster.report;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerProblem;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -16,6 +19,7 @@ import java.util.Optional;
  * @param sinceMillis when {@code reached} last changed, in milliseconds of the monotonic clock
  * @param problem the reason why the node is unreachable, or why its connection is poor
  * @param report the node's latest status report, if it is still valid
+ * @param sighting what else is known about a node without a working connection
  */
 public record SeedStatus(
         SeedNode seed,
@@ -23,7 +27,69 @@ public record SeedStatus(
         boolean reached,
         long sinceMillis,
         PeerProblem problem,
-        Optional<NodeReport> report) {
+        Optional<NodeReport> report,
+        Optional<Sighting> sighting) {
+    /** Creates a status without a sighting. */
+    public SeedStatus(
+            SeedNode seed,
+            Optional<Handshake> handshake,
+            boolean reached,
+            long sinceMillis,
+            PeerProblem problem,
+            Optional<NodeReport> report) {
+        this(seed, handshake, reached, sinceMillis, problem, report, Optional.empty());
+    }
+
+    SeedStatus with(Sighting seen) {
+        return new SeedStatus(
+                seed, handshake, reached, sinceMillis, problem, report, Optional.of(seen));
+    }
+
+    /** Returns this status without the node that has had this entry before. */
+    SeedStatus withoutNode() {
+        return new SeedStatus(
+                seed, Optional.empty(), false, sinceMillis, problem, Optional.empty(), sighting);
+    }
+
+    /** Returns whether the last attempt to connect has got no answer from a node. */
+    public boolean isAbsent() {
+        return switch (problem.kind()) {
+            case REFUSED, SILENT, UNRESOLVED, FAILED, NOT_A_NODE -> true;
+            case NONE,
+                    UNTRIED,
+                    SLOW,
+                    WRONG_SECRET,
+                    OTHER_VERSION,
+                    OTHER_CLUSTER,
+                    COPIED,
+                    NOT_LISTED ->
+                    false;
+        };
+    }
+
+    /** Returns whether the node is known to run, even if this node cannot work with it. */
+    public boolean isRunning() {
+        return sighting.isPresent() || (isTried() && !isAbsent());
+    }
+
+    /** Returns why the node is unreachable, or why its connection is poor. */
+    public Phrase reason() {
+        return sighting.map(Sighting::phrase).orElseGet(problem::phrase);
+    }
+
+    /**
+     * Returns the id from the last handshake, or else the id of the member that was last known at
+     * this address.
+     */
+    public Optional<NodeId> lastId(Map<NodeId, NodeAddress> known) {
+        return id().or(
+                        () ->
+                                known.entrySet().stream()
+                                        .filter(one -> one.getValue().equals(seed.address()))
+                                        .map(Map.Entry::getKey)
+                                        .findFirst());
+    }
+
     public Optional<NodeId> id() {
         return handshake.map(Handshake::id);
     }
@@ -36,7 +102,7 @@ public record SeedStatus(
         return report.flatMap(NodeReport::details);
     }
 
-    /** Returns whether the node reports that it has data or belongs to a cluster. */
+    /** Returns whether the node reports that it has data. */
     public boolean hasData() {
         return report.filter(own -> !own.empty()).isPresent();
     }
@@ -70,5 +136,13 @@ public record SeedStatus(
      */
     public Optional<String> cluster() {
         return report.flatMap(NodeReport::cluster).or(() -> handshake.flatMap(Handshake::cluster));
+    }
+
+    /**
+     * Returns the cluster of the node, unless the node is absent or reports that it has no data. A
+     * node without data only waits for a cluster, which may no longer exist.
+     */
+    public Optional<String> clusterOfData() {
+        return cluster().filter(_ -> !isAbsent() && report.filter(NodeReport::empty).isEmpty());
     }
 }

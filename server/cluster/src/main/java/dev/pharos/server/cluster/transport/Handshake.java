@@ -25,8 +25,8 @@ public record Handshake(
     static final Format<Handshake> FORMAT = Handshake::fields;
 
     /** Returns a copy of this handshake with the given cluster id. */
-    Handshake withCluster(String clusterId) {
-        return new Handshake(id, boot, Optional.of(clusterId), address, grpcPort, peerPort);
+    Handshake withCluster(Optional<String> clusterId) {
+        return new Handshake(id, boot, clusterId, address, grpcPort, peerPort);
     }
 
     /** Returns whether both handshakes come from the same process. */

@@ -54,6 +54,8 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
      */
     private static final int TIMEOUT_FACTOR = 2;
 
+    private static final int PINGS_MISSED = 3;
+
     /** Each connection logs at most one dropped message in this time. */
     private static final Duration DROP_LOG_INTERVAL = Duration.ofSeconds(10);
 
@@ -70,7 +72,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private @Nullable Transcript exchanged;
     private @Nullable NodeId from;
     private long connectedNanos;
-    private long heardNanos;
+    private volatile long heardNanos;
     private long nextDropLogNanos;
 
     InboundConnection(PeerContext peerContext, PeerListener listener, Channel channel) {
@@ -84,6 +86,12 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     Channel channel() {
         return channel;
+    }
+
+    /** Returns whether the other node has missed several pings. Thread-safe. */
+    boolean hasFallenSilent() {
+        return peerContext.runtime().awakeNanos() - heardNanos
+                > peerContext.settings().pingInterval().multipliedBy(PINGS_MISSED).toNanos();
     }
 
     /** Counts the body that is arriving. Returns false if the node has no memory for it. */

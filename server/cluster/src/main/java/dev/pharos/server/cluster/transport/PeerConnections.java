@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -187,11 +188,23 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
 
     /** Sets the cluster of this node, and closes the connections to nodes of other clusters. */
     public void setCluster(String id) {
-        self = self.withCluster(id);
+        self = self.withCluster(Optional.of(id));
         listener.closeOtherClusters();
         synchronized (connectors) {
             connectors.values().forEach(connector -> connector.closeIfOtherCluster(self));
         }
+    }
+
+    /** Makes this node a node without a cluster, which the nodes of any cluster accept. */
+    public void leaveCluster() {
+        self = self.withCluster(Optional.empty());
+    }
+
+    /** Returns the handshakes of the nodes that are connected to this node's peer port. */
+    public Map<NodeId, Handshake> callers() {
+        Map<NodeId, Handshake> all = new HashMap<>();
+        listener.acceptedPeers.forEach((node, peer) -> all.put(node, peer.handshake()));
+        return all;
     }
 
     /**

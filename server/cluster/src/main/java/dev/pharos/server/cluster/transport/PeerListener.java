@@ -176,8 +176,8 @@ final class PeerListener {
 
     /**
      * Registers a node that has authenticated. Refuses it if another process with the same node id
-     * is still connected. A restarted node is accepted, because its old connection is already
-     * closed.
+     * is still connected. A restarted node is accepted, because its old connection is closed. If
+     * the old address has vanished, the connection stays open but falls silent.
      */
     Optional<Phrase> register(Handshake handshake, InboundConnection connection) {
         if (authenticated.size() >= CONNECTIONS_MAX) {
@@ -190,7 +190,9 @@ final class PeerListener {
                 acceptedPeers.compute(
                         handshake.id(),
                         (_, before) ->
-                                before == null || !before.handshake().isCopyOf(handshake)
+                                before == null
+                                                || !before.handshake().isCopyOf(handshake)
+                                                || before.connection().hasFallenSilent()
                                         ? now
                                         : before);
         if (!now.equals(accepted)) {

@@ -52,7 +52,7 @@ final class ClusterCheckTest {
 
         assertThat(awaitFinding(one, "entry-refused").place()).startsWith("127.0.0.1:");
         await().until(
-                        () -> one.refusal(),
+                        () -> awaitFinding(one, "not-founded").remedy(),
                         seen -> seen.endsWith("`pharos cluster form --without 127.0.0.1:3`"));
         start(2, "c", cluster.list(0, 1, 2));
         awaitNone(one);

@@ -183,7 +183,7 @@ final class ClusterMembershipTest {
         assertThatThrownBy(() -> testCluster.start(1, "b", list, true))
                 .hasMessageContaining("already has its own data")
                 .hasMessageContaining(testCluster.entry(0) + " belongs to the cluster")
-                .hasMessageContaining("empty the data folder");
+                .hasMessageContaining("move their data folders elsewhere");
     }
 
     @Test
@@ -194,7 +194,7 @@ final class ClusterMembershipTest {
         assertThatThrownBy(() -> testCluster.start(2, "a", testCluster.list(0, 1, 2), true))
                 .hasMessageContaining(
                         "the node at " + testCluster.entry(0) + " has the same node id (a)")
-                .hasMessageContaining("empty the data folder");
+                .hasMessageContaining("move its data folder elsewhere");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.membership.ConsensusGroup.LogEnd;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.RaftRole;
 import java.time.Duration;
@@ -71,6 +72,16 @@ final class FakeGroup implements ConsensusGroup {
     public void join() {
         begun = true;
         done.add("join");
+    }
+
+    @Override
+    public LogEnd logEnd() {
+        return new LogEnd(1, members().size());
+    }
+
+    @Override
+    public void force(List<NodeId> voters) {
+        throw new UnsupportedOperationException("a recovery is tested with a real Raft group");
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cluster.report.HttpProbe;
 import dev.pharos.server.cluster.seed.SeedListReader;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.cluster.transport.Handshake;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
@@ -53,6 +55,7 @@ public final class TestCluster implements AutoCloseable {
     private final Map<Integer, Integer> grpcPorts = new HashMap<>();
     private final Map<NodeId, FakeGroup> groups = FakeGroup.none();
     private final List<TestNode> running = new ArrayList<>();
+    private final Map<NodeAddress, HttpProbe.Answer> httpAnswers = new ConcurrentHashMap<>();
 
     /** One running node. */
     public record TestNode(
@@ -186,7 +189,8 @@ public final class TestCluster implements AutoCloseable {
                                 seedWatcher,
                                 stateFile,
                                 () -> begun(self, stateFile),
-                                new ClusterMembership.Memory(memory(id), memory(""))),
+                                new ClusterMembership.Memory(memory(id), memory("")),
+                                asked -> Optional.ofNullable(httpAnswers.get(asked))),
                         PACE);
         FakeGroup group = FakeGroup.of(self, groups);
         TestNode testNode = new TestNode(self, connections, membership, group, stateFile);

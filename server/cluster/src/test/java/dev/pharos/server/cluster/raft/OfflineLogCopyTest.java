@@ -37,7 +37,7 @@ final class OfflineLogCopyTest {
     private final List<String> written = new ArrayList<>();
 
     @Test
-    void copiesCommittedEntriesAndLeavesTheMemberUnchanged() throws Exception {
+    void copiesTheWholeLogAndLeavesTheMemberUnchanged() throws Exception {
         int last;
         String id;
         try (ThreeMembersInProcess group = ThreeMembersInProcess.steady(folder, EACH_TEN)) {
@@ -60,11 +60,8 @@ final class OfflineLogCopyTest {
         Path member = folder.resolve("node" + last);
         Map<String, ByteBuffer> before = files(member);
 
-        assertThat(OfflineLogCopy.write(member, folder.resolve("known"), id, false)).isOne();
-        assertThat(applied(folder.resolve("known"), id)).isEqualTo(written);
-
         written.add("alone");
-        assertThat(OfflineLogCopy.write(member, folder.resolve("whole"), id, true)).isZero();
+        OfflineLogCopy.write(member, folder.resolve("whole"), id);
         assertThat(applied(folder.resolve("whole"), id)).isEqualTo(written);
         assertThat(files(member)).isEqualTo(before);
     }
@@ -72,7 +69,7 @@ final class OfflineLogCopyTest {
     @Test
     void refusesAMemberWithoutData() throws IOException {
         Path empty = Files.createDirectory(folder.resolve("empty"));
-        assertThatThrownBy(() -> OfflineLogCopy.write(empty, folder.resolve("copy"), "a", true))
+        assertThatThrownBy(() -> OfflineLogCopy.write(empty, folder.resolve("copy"), "a"))
                 .hasMessage(empty + " has no cluster data yet");
     }
 

@@ -127,7 +127,8 @@ public final class ClusterRuntime implements AutoCloseable {
                         seedWatcher,
                         state,
                         () -> onFormed(plan, secretFile),
-                        compared.memory());
+                        compared.memory(),
+                        plan.probe());
         var timing = ClusterMembership.Timing.standard(plan.portOffset());
         this.membership = new ClusterMembership(runtime, dependencies, timing);
         this.agreement =

@@ -1,6 +1,7 @@
 package dev.pharos.server.bootstrap.cluster;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cluster.report.HttpProbe;
 import dev.pharos.server.cluster.seed.SeedListReader;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
@@ -18,6 +19,7 @@ import java.util.Optional;
  *     list can override it.
  * @param bound the listen address, or an empty string for all addresses
  * @param tls the TLS settings for connections between nodes, or empty for plain text
+ * @param probe asks the listed nodes whose peer port does not answer
  */
 public record MembershipPlan(
         SeedListReader lists,
@@ -27,7 +29,8 @@ public record MembershipPlan(
         NodeAddress announced,
         int grpcPort,
         String bound,
-        Optional<TlsSettings> tls) {
+        Optional<TlsSettings> tls,
+        HttpProbe probe) {
     private static final int PORT_MAX = 65_535;
 
     /**
@@ -77,6 +80,7 @@ public record MembershipPlan(
                 announced,
                 grpcPort,
                 settings.of(SettingKeys.LISTEN_ADDRESS),
-                tls);
+                tls,
+                StateProbe.of(settings));
     }
 }

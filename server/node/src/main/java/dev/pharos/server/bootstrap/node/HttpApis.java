@@ -298,7 +298,11 @@ public final class HttpApis {
         all.addAll(Operation.of("Namespaces", v1, new NamespaceEndpoints(namespaces, format)));
         Supplier<ServerState> stateV1 = () -> state(version, SettingKeys.AUTH_CLIENTS);
         Supplier<ServerState> stateV3 = () -> state(NacosVersion.V3, SettingKeys.AUTH_CONSOLE);
-        all.addAll(Operation.of("Health", new StateEndpoints(stateV1, stateV3, health)));
+        all.addAll(
+                Operation.of(
+                        "Health",
+                        new StateEndpoints(
+                                stateV1, stateV3, health, () -> node.view().recent().self())));
         return all;
     }
 

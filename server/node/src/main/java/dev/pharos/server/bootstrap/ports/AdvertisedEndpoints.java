@@ -12,12 +12,18 @@ import dev.pharos.server.spi.NodeAddress;
  */
 public record AdvertisedEndpoints(String context, String host, int httpPort, int grpcPort) {
     public static AdvertisedEndpoints of(Settings settings, ListenPorts ports) {
-        String context = settings.of(SettingKeys.CONTEXT_PATH);
+
         return new AdvertisedEndpoints(
-                context.equals("/") ? "" : context,
+                context(settings),
                 HostAddressDetector.announcedAddress(settings),
                 ports.http(),
                 ports.grpc());
+    }
+
+    /** Returns the context path that the settings give. */
+    public static String context(Settings settings) {
+        String context = settings.of(SettingKeys.CONTEXT_PATH);
+        return context.equals("/") ? "" : context;
     }
 
     /** Returns the HTTP address as {@code host:port}. */

@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Lets an operator control a running cluster. Thread-safe. Only {@link #preview} blocks.
+ * Lets an operator control a running cluster. Thread-safe. Only {@link #preview} and {@link
+ * #recover} block.
  *
  * <p>Methods report failures with a {@code FaultException}, which they either throw or return in a
  * failed stage.
@@ -27,6 +28,14 @@ public interface Maintenance {
      * @param list the list to preview, or empty for this node's own list
      */
     ListPreview preview(Optional<String> list);
+
+    /**
+     * Makes the remaining nodes a working cluster after a majority is lost permanently. Fails if
+     * this node can see a way that gives up no member.
+     *
+     * @param isConfirmed false to change nothing, and only return the plan
+     */
+    RecoveryPlan recover(boolean isConfirmed);
 
     /**
      * Transfers leadership to another node, and returns the new leader. This node does not have to

@@ -33,7 +33,9 @@ public interface PeerNetwork {
         LOGIN_REPORT(12),
         TRENDS(13),
         LOCKS(14),
-        DATABASE_REVISION(15);
+        DATABASE_REVISION(15),
+        /** The recovery of a cluster that has lost its majority. */
+        RECOVERY(20);
 
         private final int number;
 

@@ -113,6 +113,39 @@ public enum FindingKind {
             "{place} is unreachable, so the cluster has to work without it:\n"
                     + "its host name cannot be resolved",
             "correct the host name in the node list on all nodes, or add it to DNS or /etc/hosts"),
+    PEER_PORT_CLOSED(
+            UNREACHABLE,
+            CLUSTER,
+            "{place} is running, but its peer port {port} is closed, so the cluster has to work without it:\n"
+                    + "it answers over HTTP, but connections to the peer port fail ({reason})",
+            "open the TCP port {port} of {place} for the other nodes: allow it in each firewall and network policy, and publish it if the node runs in a container.\n"
+                    + "If the port is open, run `pharos doctor` on that node, and compare the peer ports and the TLS settings of the nodes"),
+    NOT_CALLED_BACK(
+            "peer-port-closed",
+            UNREACHABLE,
+            CLUSTER,
+            "other nodes do not connect to {place}, so it cannot work with them:\n"
+                    + "it reaches {nodes}, but gets no connection from there on its peer port {port}",
+            "open the TCP port {port} of {place} for the other nodes: allow it in each firewall and network policy, and publish it if the node runs in a container.\n"
+                    + "If the port is open, add {place} to the node list of the other nodes"),
+    NODE_STANDALONE(
+            UNREACHABLE,
+            CLUSTER,
+            "{place} runs standalone, so it takes no part in the cluster",
+            "give {place} the same node list, and restart it in cluster mode, without `-m standalone`. Keep its data folder.\n"
+                    + "If the nodes have not formed a cluster yet, the cluster then starts with the data of that node"),
+    NODE_MOVED(
+            UNREACHABLE,
+            CLUSTER,
+            "a node has moved from {place} to {address}, so the node list is out of date",
+            "in the node list on all nodes, replace {place} with {address}. If the list has both addresses, delete {place}.\n"
+                    + "If the entry is a host name, you can instead point that name to the new address"),
+    NAME_HAS_OLD_ADDRESS(
+            "node-moved",
+            UNREACHABLE,
+            CLUSTER,
+            "a node has moved from {place} to {address}, so the node list is out of date",
+            "wait until the DNS name resolves to {address} instead of {place}, or correct its DNS records"),
     ENTRY_NOT_A_NODE(
             UNREACHABLE,
             OBSERVER,
@@ -162,6 +195,13 @@ public enum FindingKind {
             "if {usual} is the correct cluster, stop {place}, move its data folder elsewhere, and"
                     + " start the node again. The node then joins the cluster and receives the"
                     + " data. Otherwise, remove the nodes of the wrong cluster from the node list"),
+    LEFT_BEHIND(
+            BROKEN,
+            CLUSTER,
+            "the cluster was recovered without {place}, so that node serves no clients:\n"
+                    + "the cluster {cluster} has gone on without the member, and their data cannot be merged",
+            "stop {place}, move its data folder elsewhere, and start the node again. The node then joins the cluster and receives the data.\n"
+                    + "Keep the old folder, because it may have writes that the cluster lacks. docs/cluster-failures.md explains how to find them"),
     CLUSTERS_MIXED(
             "other-cluster",
             UNREACHABLE,
@@ -175,8 +215,7 @@ public enum FindingKind {
             CLUSTER,
             "several nodes have their own data, so they cannot form one cluster:\n"
                     + "this node ({place}) already has its own data, and {others}",
-            "decide which data you want to keep. Then empty the data folders of the nodes with"
-                    + " unwanted data, and restart those nodes.\n"
+            "decide which data you want to keep. Then stop the nodes with unwanted data, move their data folders elsewhere, and start those nodes again.\n"
                     + "To start from a backup, restore it on the first node of the cluster"),
     FOLDER_COPIED(
             UNREACHABLE,
@@ -184,8 +223,7 @@ public enum FindingKind {
             "two nodes have the same node id, so only one of them can be a member:\n"
                     + "the node at {place} has the same node id ({id}) as {other}, so one of them"
                     + " runs on a copy of the other node's data folder",
-            "empty the data folder of the node that runs on the copy (the newer node), and"
-                    + " restart that node"),
+            "stop the node that runs on the copy (the newer node), move its data folder elsewhere, and start that node again"),
     EVEN_MEMBERS(
             WARNING,
             CLUSTER,
@@ -253,15 +291,13 @@ public enum FindingKind {
             "the nodes have not formed a cluster, so writes that need a leader are refused:\n"
                     + "the cluster is not founded yet: {here} of {all} nodes are up, and it is"
                     + " waiting for {missing}",
-            "start the missing nodes. To found the cluster without them, remove them from the"
-                    + " node list on all nodes, or run `pharos cluster form --without {entries}`"),
+            "start the missing nodes.\nA cluster that is founded without them does not get their data. If they have no data, or will never start, run `pharos cluster form --without {entries}`"),
     FOUNDING_BLOCKED(
             "not-founded",
             NO_WRITES,
             OBSERVER,
             "the nodes have not formed a cluster, so writes that need a leader are refused:\n"
-                    + "the cluster is not founded yet: {here} of {all} nodes are up, and it is"
-                    + " waiting for {missing}",
+                    + "the cluster is not founded yet: {here} of {all} nodes are connected, and it is waiting for {missing}",
             "{remedies}"),
     LIST_INCOMPLETE(
             "not-founded",
@@ -327,13 +363,7 @@ public enum FindingKind {
                     + "{missing}; {count}",
             "start the missing nodes, or repair the network between them.\n"
                     + "Until then, data may be out of date, and persistent instances keep their"
-                    + " last known health. If most nodes are permanently lost, rebuild the cluster"
-                    + " from the remaining node that has applied the most log entries. (1) Stop"
-                    + " all nodes. (2) On that node, run `pharos backup last.backup` and `pharos"
-                    + " restore last.backup --force --keep-database`. (3) Put any new addresses"
-                    + " into the node list on all nodes. (4) Start that node, and then start the"
-                    + " other nodes with empty data folders. Never start the lost machines with"
-                    + " their old data"),
+                    + " last known health. If the missing nodes are permanently lost, run `pharos cluster recover` on a remaining node"),
     MAJORITY_BLOCKED(
             "no-majority",
             NO_WRITES,
@@ -347,11 +377,7 @@ public enum FindingKind {
             OBSERVER,
             "most members have lost their data, so writes that need a leader are refused:\n"
                     + "{missing}; {count}",
-            "restore the data folders of these nodes, and restart them.\n"
-                    + "If the folders are lost, rebuild the cluster from this node. (1) Stop all"
-                    + " nodes. (2) On this node, run `pharos backup last.backup` and `pharos"
-                    + " restore last.backup --force --keep-database`. (3) Empty the data folders"
-                    + " of the other nodes. (4) Start all nodes"),
+            "if the data folders of these nodes still exist, put them back, and restart the nodes.\nIf the folders are lost, run `pharos cluster recover` on this node"),
 
     // Problems that clients have with the ports of a node.
     HTTP_UNREACHABLE(

@@ -15,6 +15,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cluster.membership.ConsensusGroup;
 import dev.pharos.server.cluster.membership.MembershipChange;
 import dev.pharos.server.cluster.membership.MembershipChange.Add;
 import dev.pharos.server.cluster.membership.MembershipChange.Remove;
@@ -38,12 +39,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * This node's member of the Raft group that orders durable commands. If it is the only member, it
  * elects itself immediately.
  */
 public final class RaftMember implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
     private static final String GROUP = "pharos";
 
     /**
@@ -276,6 +280,28 @@ public final class RaftMember implements AutoCloseable {
     /** Starts an election immediately, unless this member is the leader. Blocks. */
     public void startElection() {
         ImmediateElection.start(node, raftStorageFactory.votes(), term());
+    }
+
+    /** Returns false once this member has begun to stop. */
+    public boolean isActive() {
+        return node.getNodeState().isActive();
+    }
+
+    /** See {@link ConsensusGroup#logEnd}. Blocks. */
+    public ConsensusGroup.LogEnd logEnd() {
+        return raftStorageFactory.logEnd();
+    }
+
+    /**
+     * Replaces the voters in memory, without a majority. They are stored when this member becomes
+     * the leader. Blocks.
+     */
+    public void force(List<String> voters) {
+        Status status =
+                node.resetPeers(new Configuration(voters.stream().map(RaftMember::peer).toList()));
+        if (!status.isOk()) {
+            LOG.warn("the members were not replaced: {}", status.getErrorMsg());
+        }
     }
 
     /**

@@ -1,6 +1,8 @@
 package dev.pharos.server.cluster.raft.member;
 
 import com.alipay.sofa.jraft.JRaftServiceFactory;
+import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.entity.codec.LogEntryCodecFactory;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.NodeOptions;
@@ -9,10 +11,13 @@ import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import dev.pharos.server.cluster.membership.ConsensusGroup.LogEnd;
 import dev.pharos.server.cluster.raft.snapshot.DurableSnapshotStorage;
 import dev.pharos.server.cluster.raft.storage.VoteStorage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +42,24 @@ final class RaftStorageFactory implements JRaftServiceFactory {
             throw new IOException("there is no snapshot");
         }
         return reader;
+    }
+
+    /** Returns the end of the log. The log ends in a snapshot if that snapshot is newer. */
+    LogEnd logEnd() {
+        LogEntry last = log.getEntry(log.getLastLogIndex());
+        LogEnd end =
+                last == null
+                        ? new LogEnd(0, 0)
+                        : new LogEnd(last.getId().getTerm(), last.getId().getIndex());
+        try (SnapshotReader snapshot = newestSnapshot()) {
+            SnapshotMeta meta = snapshot.load();
+            return Collections.max(
+                    List.of(
+                            end,
+                            new LogEnd(meta.getLastIncludedTerm(), meta.getLastIncludedIndex())));
+        } catch (IOException _) { // There is no snapshot.
+            return end;
+        }
     }
 
     VoteStorage votes() {

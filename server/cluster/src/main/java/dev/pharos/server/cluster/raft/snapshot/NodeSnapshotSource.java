@@ -80,6 +80,13 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subj
             long namespaces,
             long services,
             long instances) {
+        private static final Counts NONE = new Counts(0, 0, 0, 0, 0, 0);
+
+        /** Counts the items of a whole state. */
+        public static Counts of(StateSnapshot state) {
+            return NONE.and(state);
+        }
+
         private Counts and(StateSnapshot part) {
             ConfigState.Snapshot of = part.configs();
             List<NamingState.Snapshot.DurableService> durableServices = part.services().services();
@@ -101,7 +108,7 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subj
      *     and the problem.
      */
     public static Counts countContents(Path folder) throws IOException {
-        AtomicReference<Counts> sum = new AtomicReference<>(new Counts(0, 0, 0, 0, 0, 0));
+        AtomicReference<Counts> sum = new AtomicReference<>(Counts.NONE);
         each(folder, part -> sum.set(sum.get().and(part)));
         return sum.get();
     }

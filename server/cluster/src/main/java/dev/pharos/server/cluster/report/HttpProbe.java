@@ -1,0 +1,21 @@
+package dev.pharos.server.cluster.report;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.spi.NodeAddress;
+import java.util.Optional;
+
+/** Asks the HTTP port of a node what the node is. The answer is used only to advise an operator. */
+public interface HttpProbe {
+    /** A probe that no node answers. */
+    HttpProbe NONE = _ -> Optional.empty();
+
+    /**
+     * What a node says about itself.
+     *
+     * @param id the id of the node, or empty if its release does not tell the id
+     */
+    record Answer(boolean isStandalone, Optional<NodeId> id) {}
+
+    /** Returns the answer, or empty if no node answers. Blocks for up to some seconds. */
+    Optional<Answer> ask(NodeAddress node);
+}

@@ -1,0 +1,43 @@
+package dev.pharos.server.cluster.report;
+
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.NodeAddress;
+
+/** What else is known about a listed node that has no working connection with this node. */
+public sealed interface Sighting {
+    /** Returns the text that replaces the error of the connection in messages. */
+    Phrase phrase();
+
+    /** The node answers on its HTTP port, and runs standalone. */
+    record Standalone() implements Sighting {
+        @Override
+        public Phrase phrase() {
+            return new Phrase("it runs standalone");
+        }
+    }
+
+    /** The node answers on its HTTP port, and runs in cluster mode. */
+    record Running(int peerPort) implements Sighting {
+        @Override
+        public Phrase phrase() {
+            return new Phrase("it answers over HTTP, but not on its peer port {port}")
+                    .with("port", peerPort);
+        }
+    }
+
+    /** The node accepts the connection of this node, but opens no connection to this node. */
+    record OneWay() implements Sighting {
+        @Override
+        public Phrase phrase() {
+            return new Phrase("it is running, but does not connect to this node");
+        }
+    }
+
+    /** The node that had this entry now has another address. */
+    record Moved(NodeAddress address) implements Sighting {
+        @Override
+        public Phrase phrase() {
+            return new Phrase("it has moved to {address}").with("address", address);
+        }
+    }
+}

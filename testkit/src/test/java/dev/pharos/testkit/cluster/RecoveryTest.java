@@ -1,0 +1,80 @@
+package dev.pharos.testkit.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The command {@code cluster recover}, after one of two rooms with two nodes each is lost. */
+final class RecoveryTest {
+    @Test
+    void keepsTheNewestLogAndTurnsTheLostMembersAway() throws IOException {
+        try (NodeCluster cluster = NodeCluster.start(Path.of("target", "recovery"), 4)) {
+            NodeProcess newest = cluster.nodes().get(0);
+            NodeProcess behind = cluster.nodes().get(1);
+            List<NodeProcess> lost = cluster.nodes().subList(2, 4);
+            newest.curl().publishUntilAccepted("g", "app", "old");
+            assertRefused(
+                    run(newest, "cluster", "recover", "--yes"), "reaches a leader or a majority");
+            String backup = newest.folder().resolve("old.backup").toString();
+            assertThat(run(newest, "backup", backup).status()).isZero();
+
+            behind.kill();
+            assertRefused(run(behind, "restore", backup, "--force"), "these members are running");
+            newest.curl().publishUntilAccepted("g", "app", "new");
+            lost.forEach(NodeProcess::kill);
+            behind.restart();
+            await().untilAsserted(
+                            () ->
+                                    assertRefused(
+                                            run(behind, "cluster", "recover"),
+                                            "the newest data is on " + newest.address(),
+                                            "no acknowledged write",
+                                            "nothing was changed"));
+            assertThat(behind.curl().tryPublish("g", "app", "refused").statusCode()).isEqualTo(503);
+
+            Cli.Result recovered = run(behind, "cluster", "recover", "--yes");
+            assertThat(recovered.status()).as(recovered.text()).isZero();
+            behind.curl().awaitContent("g", "app", "new");
+            behind.curl().publishUntilAccepted("g", "later", "1");
+
+            lost.forEach(NodeProcess::restart);
+            for (NodeProcess node : lost) {
+                assertThat(node.curl().tryRead("g", "app").body())
+                        .contains("was recovered without");
+                assertThat(node.curl().tryPublish("g", "app", "split").statusCode()).isEqualTo(503);
+                await().until(
+                                () -> run(newest, "doctor").text(),
+                                text -> text.contains("left-behind (" + node.address()));
+            }
+            for (NodeProcess node : lost) {
+                node.kill();
+                Files.move(node.folder().resolve("data"), node.folder().resolve("old-data"));
+                node.restart();
+            }
+            lost.forEach(node -> node.curl().awaitContent("g", "later", "1"));
+            await().untilAsserted(() -> newest.curl().assertInClusterOf(4));
+
+            cluster.nodes().forEach(NodeProcess::kill);
+            cluster.nodes().forEach(NodeProcess::restart);
+            behind.curl().publishUntilAccepted("g", "later", "2");
+            cluster.nodes().forEach(node -> node.curl().awaitContent("g", "app", "new"));
+        }
+    }
+
+    private static void assertRefused(Cli.Result result, String... reasons) {
+        assertThat(result.text()).contains(reasons);
+        assertThat(result.status()).isNotZero();
+    }
+
+    private static Cli.Result run(NodeProcess node, String... words) {
+        List<String> all = new ArrayList<>(List.of(words));
+        all.addAll(List.of("--data", node.folder().resolve("data").toString()));
+        return Cli.run(all.toArray(String[]::new));
+    }
+}
