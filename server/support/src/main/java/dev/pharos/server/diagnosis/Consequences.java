@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 final class Consequences {
     private static final String NO_QUORUM = "no-majority|majority-wiped|not-founded";
     private static final String NODE_MISSING =
-            "entry-refused|entry-silent|entry-failed|entry-unresolved";
+            "entry-refused|entry-silent|entry-failed|entry-unresolved|node-standalone";
     private static final String NODE_REJECTED =
             "entry-not-a-node|wrong-secret|version-cannot-join|other-cluster|folder-copied|"
-                    + "peer-port-closed|node-standalone|node-moved|left-behind";
+                    + "peer-port-closed|node-moved|left-behind";
     private static final String NETWORK = "network-slow";
     private static final String DISK = "disk-full|disk-failed|disk-slow";
     private static final String DATABASE_DOWN =
@@ -42,6 +42,11 @@ final class Consequences {
                     rule("no-leader|writes-refused", Tie.NOTHING, NO_QUORUM),
                     rule("no-leader", Tie.REPORTERS, NODE_MISSING, NODE_REJECTED),
                     rule("no-leader|database-unreachable", Tie.REPORTERS, NETWORK),
+                    rule("node-not-listed", Tie.REPORTERS, "node-moved"),
+                    new Rule(
+                            Set.of(FindingKind.NOT_CALLED_BACK),
+                            kinds("node-moved|node-not-listed"),
+                            Tie.REPORTERS),
                     rule("entry-silent", Tie.PLACE, NETWORK),
                     rule("repeated-elections", Tie.NOTHING, NODE_MISSING, DISK, NETWORK),
                     rule("removal-waits", Tie.NOTHING, NODE_MISSING, NODE_REJECTED),

@@ -36,7 +36,9 @@ public record BackupEndpoints(
         implements Endpoints {
     private static final Phrase LOST_FOR_GOOD =
             new Phrase(
-                    "if the other nodes are permanently lost, run pharos cluster recover first. Or stop this node and run pharos backup again, which then reads the data folder");
+                    "if the other nodes are permanently lost, run pharos cluster"
+                            + " recover first. Or stop this node and run pharos backup again,"
+                            + " which then reads the data folder");
 
     @Override
     public List<Endpoint> endpoints() {

@@ -87,7 +87,9 @@ public record MaintenanceEndpoints(
                         .immediate(_ -> undoDrain()),
                 post(
                                 ADMIN,
-                                "Makes the remaining nodes a working cluster after a majority of the members is lost permanently, or previews that. Nacos has no such endpoint")
+                                "Makes the remaining nodes a working cluster after a"
+                                        + " majority of the members is lost permanently, or"
+                                        + " previews that. Nacos has no such endpoint")
                         .at("/v3/admin/core/cluster/recover")
                         .takes(CONFIRMED)
                         .blocking(request -> recover(request.get(CONFIRMED))));

@@ -35,7 +35,9 @@ import picocli.CommandLine.Parameters;
                     + " verifies the new backup before it replaces an existing file.",
             "",
             "You can back up a running cluster node only while a majority of the nodes is running."
-                    + " If the majority is lost permanently, run pharos cluster recover first, or stop a remaining node and run this command on its machine. The backup then contains every write that this node has."
+                    + " If the majority is lost permanently, run pharos cluster recover first,"
+                    + " or stop a remaining node and run this command on its machine. The backup"
+                    + " then contains every write that this node has."
         },
         footer = {
             "  pharos backup /backups/pharos.backup",

@@ -45,7 +45,13 @@ record PreviousData(DataFolder folder, OutputFormat format) {
         if (!running.isEmpty()) {
             throw new PhrasedException(
                     new Phrase(
-                                    "nothing was restored, because these members are running with the cluster's data: {nodes}. To repair only this node, start it with an empty data folder. If the cluster has lost its majority, run `pharos cluster recover` on a running member. To take the whole cluster back to the backup, stop all nodes first")
+                                    "nothing was restored, because these members are"
+                                            + " running with the cluster's data: {nodes}. To"
+                                            + " repair only this node, start it with an empty"
+                                            + " data folder. If the cluster has lost its"
+                                            + " majority, run `pharos cluster recover` on a"
+                                            + " running member. To take the whole cluster back to"
+                                            + " the backup, stop all nodes first")
                             .with("nodes", Phrase.list(running)));
         }
     }
@@ -77,7 +83,8 @@ record PreviousData(DataFolder folder, OutputFormat format) {
         } catch (IOException | RuntimeException damaged) {
             format.note(
                     new Phrase(
-                                    "the previous data cannot be read, so it is not compared with the backup: {reason}")
+                                    "the previous data cannot be read, so it is not"
+                                            + " compared with the backup: {reason}")
                             .with("reason", Phrase.messageOf(damaged)));
             return Optional.empty();
         }
@@ -91,7 +98,10 @@ record PreviousData(DataFolder folder, OutputFormat format) {
         NodeSnapshotSource.Counts own = NodeSnapshotSource.Counts.of(state);
         format.note(
                 new Phrase(
-                                "the data folder has {count} configurations at revision {revision}; a restore replaces them with {backupCount} configurations at revision {backupRevision}")
+                                "the data folder has {count} configurations at revision"
+                                        + " {revision}; a restore replaces them with"
+                                        + " {backupCount} configurations at revision"
+                                        + " {backupRevision}")
                         .with("count", own.configs())
                         .with("revision", own.revision())
                         .with("backupCount", backup.counts().configs())

@@ -37,7 +37,8 @@ import picocli.CommandLine.Parameters;
         name = "cluster",
         subcommands = RecoverCli.class,
         description =
-                "Form or recover a cluster, check a list of nodes, change the leader, or print the cluster"
+                "Form or recover a cluster, check a list of nodes, change the leader,"
+                        + " or print the cluster"
                         + " secret.",
         footer = {
             "  pharos cluster form --without 10.0.0.13:8848",
@@ -53,7 +54,9 @@ public final class ClusterCli {
 
     @Command(
             description =
-                    "Form a new cluster, even if some of the nodes in cluster.conf do not answer. The cluster does not get the data of these nodes, so the command refuses while one of them is running.")
+                    "Form a new cluster, even if some of the nodes in cluster.conf do"
+                            + " not answer. The cluster does not get the data of these nodes, so"
+                            + " the command refuses while one of them is running.")
     void form(
             @Mixin NodeCommand command,
             @Option(
@@ -73,7 +76,8 @@ public final class ClusterCli {
         command.result(json -> json.text("without", nodes));
         command.line(
                 new Phrase(
-                                "the cluster forms without waiting for {nodes}. If such a node has data, the cluster does not get that data")
+                                "the cluster forms without waiting for {nodes}. If such"
+                                        + " a node has data, the cluster does not get that data")
                         .with("nodes", nodes));
     }
 

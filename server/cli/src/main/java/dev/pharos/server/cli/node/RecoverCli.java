@@ -14,9 +14,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "recover",
         description = {
-            "Make the remaining nodes a working cluster, after half or more of the members are lost permanently. The nodes keep running, and the cluster keeps every write that one of them has. Nodes with empty data folders then join the cluster.",
+            "Make the remaining nodes a working cluster, after half or more of the"
+                    + " members are lost permanently. The nodes keep running, and the cluster"
+                    + " keeps every write that one of them has. Nodes with empty data folders"
+                    + " then join the cluster.",
             "",
-            "Without --yes, the command only says what would be lost, and the exit code is 1. The command refuses while a missing member is known to run."
+            "Without --yes, the command only says what would be lost, and the exit code"
+                    + " is 1. The command refuses while a missing member is known to run."
         },
         footer = {"  pharos cluster recover", "  pharos cluster recover --yes"})
 final class RecoverCli implements Callable<Integer> {
@@ -43,11 +47,15 @@ final class RecoverCli implements Callable<Integer> {
         if (!isConfirmed) {
             return command.negative(
                     new Phrase(
-                            "nothing was changed. If these members can return with their data, start them instead. Otherwise run `pharos cluster recover --yes`"));
+                            "nothing was changed. If these members can return with"
+                                    + " their data, start them instead. Otherwise run `pharos"
+                                    + " cluster recover --yes`"));
         }
         command.line(
                 new Phrase(
-                        "the cluster is recovered. Start new nodes with empty data folders, and put their addresses into the node list in place of the lost machines"));
+                        "the cluster is recovered. Start new nodes with empty data"
+                                + " folders, and put their addresses into the node list in place"
+                                + " of the lost machines"));
         return 0;
     }
 
@@ -55,12 +63,14 @@ final class RecoverCli implements Callable<Integer> {
         long entries = plan.number("entriesLost", 0);
         if (entries > 0) {
             return new Phrase(
-                            "lost: at least {count} log {count:entry|entries} with writes that only these members had")
+                            "lost: at least {count} log {count:entry|entries} with"
+                                    + " writes that only these members had")
                     .with("count", entries);
         }
         return plan.flag("whole", false)
                 ? new Phrase(
-                        "lost: no acknowledged write, because each write has reached a remaining member")
+                        "lost: no acknowledged write, because each write has reached a"
+                                + " remaining member")
                 : new Phrase("lost: any write that only these members had; no such write is known");
     }
 }

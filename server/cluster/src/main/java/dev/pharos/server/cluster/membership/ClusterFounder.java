@@ -98,7 +98,9 @@ final class ClusterFounder {
             if (running.isPresent()) {
                 throw FaultException.unavailable(
                         new Phrase(
-                                        "no cluster was founded, because {node} is running, and the cluster would not get its data")
+                                        "no cluster was founded, because {node} is"
+                                                + " running, and the cluster would not get its"
+                                                + " data")
                                 .with("node", node),
                         new ClusterFindings(observation)
                                 .specialRemedies(List.of(running.get()))

@@ -169,7 +169,8 @@ final class ClusterRecovery {
             throw FaultException.unavailable(
                     new Phrase("the recovery has begun, but this node has no leader yet"),
                     new Phrase(
-                            "run `pharos doctor`. If the majority is still lost, repeat the recovery"));
+                            "run `pharos doctor`. If the majority is still lost, repeat"
+                                    + " the recovery"));
         }
     }
 
@@ -185,7 +186,8 @@ final class ClusterRecovery {
                                     .with("node", status.nameOf(node))
                                     .with("reason", Phrase.messageOf(StageFailures.cause(e))),
                             new Phrase(
-                                    "if that node runs an earlier release, upgrade it. Otherwise try again in a moment"))
+                                    "if that node runs an earlier release, upgrade it."
+                                            + " Otherwise try again in a moment"))
                     .refusal();
         }
     }

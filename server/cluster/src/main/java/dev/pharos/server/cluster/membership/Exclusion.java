@@ -77,7 +77,8 @@ final class Exclusion {
         if (recovered.isPresent() && !observation.own().empty()) {
             set(Optional.of(ClusterFindings.replaced(observation.ownAddress(), recovered.get())));
             LOG.warn(
-                    "the cluster was recovered without this node, so it no longer serves clients: cluster={}",
+                    "the cluster was recovered without this node, so it no longer"
+                            + " serves clients: cluster={}",
                     recovered.get());
         } else {
             setRemoved(seesRemoval(observation));
@@ -117,7 +118,8 @@ final class Exclusion {
                                     .with("cluster", cluster)
                                     .with("entry", addresses.entryAt(own))));
             LOG.info(
-                    "this node was removed from the cluster and no longer serves clients: cluster={}",
+                    "this node was removed from the cluster and no longer serves"
+                            + " clients: cluster={}",
                     cluster);
         } else {
             set(Optional.empty());

@@ -79,7 +79,9 @@ record Survivor(
                             new Phrase("{node} reaches a leader or a majority of the members")
                                     .with("node", observation.ownAddress()),
                             new Phrase(
-                                    "to remove a lost member, delete it from the node list on all nodes. If writes fail, run `pharos doctor`")));
+                                    "to remove a lost member, delete it from the node"
+                                            + " list on all nodes. If writes fail, run `pharos"
+                                            + " doctor`")));
         }
         for (NodeId member : missing) {
             Optional<Phrase> remedy = status.specialRemedies(List.of(member));
@@ -87,12 +89,22 @@ record Survivor(
                 return Optional.of(
                         new Objection(
                                 new Phrase(
-                                                "{node} is running, and may have writes that the other nodes lack")
+                                                "{node} is running, and may have writes"
+                                                        + " that the other nodes lack")
                                         .with("node", status.nameOf(member)),
                                 remedy.get()));
             }
         }
-        return Optional.empty();
+        return status.specialRemedies(List.of(observation.self().id()))
+                .map(
+                        remedy ->
+                                new Objection(
+                                        new Phrase(
+                                                        "{node} has a new address, so"
+                                                                + " the other members may have"
+                                                                + " new addresses too")
+                                                .with("node", observation.ownAddress()),
+                                        remedy));
     }
 
     /**
@@ -110,7 +122,8 @@ record Survivor(
                 throw new Objection(
                                 new Phrase("the remaining members do not all reach each other"),
                                 new Phrase(
-                                        "run `pharos doctor`, and repair the network between the members that are running"))
+                                        "run `pharos doctor`, and repair the network"
+                                                + " between the members that are running"))
                         .refusal();
             }
         }

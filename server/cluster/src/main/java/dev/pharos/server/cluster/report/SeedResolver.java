@@ -76,17 +76,27 @@ public record SeedResolver(
                     ? former
                     : former.with(new Sighting.Moved(entry.get()));
         }
-        // The node is not listed under its new address yet, but it has connected from there.
-        return Optional.ofNullable(callers.get(id.get()))
+        return seed.sighting().isPresent()
+                ? seed
+                : unlistedAddress(id.get(), seed)
+                        .map(now -> seed.with(new Sighting.Moved(now)))
+                        .orElse(seed);
+    }
+
+    /** Returns the address that a running node announces, if the node has left the given entry. */
+    private Optional<NodeAddress> unlistedAddress(NodeId node, SeedStatus seed) {
+        if (node.equals(self.id())) {
+            return Optional.of(self.address())
+                    .filter(now -> seed.isAbsent() && !now.equals(seed.seed().address()));
+        }
+        // An entry need not be the announced address, so only a changed announcement counts.
+        return Optional.ofNullable(callers.get(node))
                 .map(Handshake::address)
-                .filter(_ -> seed.sighting().isEmpty())
                 .filter(
                         now ->
                                 seed.handshake()
                                         .filter(last -> !last.address().equals(now))
-                                        .isPresent())
-                .map(now -> seed.with(new Sighting.Moved(now)))
-                .orElse(seed);
+                                        .isPresent());
     }
 
     private boolean isAnswering(SeedStatus seed) {

@@ -2,10 +2,12 @@ package dev.pharos.server.cluster.membership;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.TestCluster.TestNode;
+import dev.pharos.server.cluster.report.HttpProbe;
 import dev.pharos.server.cluster.report.NodeTrouble;
 import dev.pharos.server.cluster.seed.SeedListReader;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
@@ -56,6 +58,25 @@ final class ClusterCheckTest {
                         seen -> seen.endsWith("`pharos cluster form --without 127.0.0.1:3`"));
         start(2, "c", cluster.list(0, 1, 2));
         awaitNone(one);
+    }
+
+    @Test
+    void aNodeThatAnswersOverHttpIsNeverLeftOut() throws IOException {
+        cluster.answerOverHttp(1, Optional.of(new HttpProbe.Answer(true, Optional.empty())));
+        TestNode one = start(0, "a", cluster.list(0, 1));
+        assertThat(awaitFinding(one, "node-standalone").place()).isEqualTo("127.0.0.1:2");
+        assertThat(awaitFinding(one, "not-founded").remedy()).doesNotContain("--without");
+        assertThatThrownBy(() -> one.membership().formWithout("127.0.0.1:2"))
+                .hasMessageContaining("restart it in cluster mode");
+
+        cluster.answerOverHttp(1, Optional.of(new HttpProbe.Answer(false, Optional.empty())));
+        assertThatThrownBy(() -> one.membership().formWithout("127.0.0.1:2"))
+                .hasMessageContaining("open the TCP port");
+        awaitFinding(one, "peer-port-closed");
+
+        cluster.answerOverHttp(1, Optional.empty());
+        one.membership().formWithout("127.0.0.1:2");
+        await().until(one::cluster, Optional::isPresent);
     }
 
     @Test

@@ -221,7 +221,8 @@ final class ClusterFormationTest {
                 .startsWith(
                         SEEN
                                 + "10.0.0.2:8848 has restarted with an empty data folder;"
-                                + " 1 of 2 members are reachable, and a majority needs 2; if the data folders of these nodes still exist, put them back");
+                                + " 1 of 2 members are reachable, and a majority needs 2; if the"
+                                + " data folders of these nodes still exist, put them back");
         assertThat(firstIsEmptied("a", "b", "c"))
                 .as("with the third node there is a majority")
                 .endsWith(

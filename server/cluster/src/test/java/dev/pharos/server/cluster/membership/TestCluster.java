@@ -103,6 +103,11 @@ public final class TestCluster implements AutoCloseable {
         return grpcPorts.computeIfAbsent(place, _ -> ReservedPorts.one());
     }
 
+    /** Sets what the HTTP port of a node answers. */
+    void answerOverHttp(int place, Optional<HttpProbe.Answer> answer) {
+        httpAnswers.compute(new NodeAddress("127.0.0.1", place + 1), (_, _) -> answer.orElse(null));
+    }
+
     Path file(int place) {
         return folder.resolve("node" + place).resolve("cluster.conf");
     }

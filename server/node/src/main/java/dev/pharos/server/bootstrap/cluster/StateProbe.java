@@ -2,6 +2,7 @@ package dev.pharos.server.bootstrap.cluster;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.node.StateEndpoints;
@@ -56,7 +57,7 @@ public record StateProbe(String context, Optional<TlsSettings> tls) implements H
             } finally {
                 connection.disconnect();
             }
-        } catch (IOException | IllegalArgumentException | FaultException _) {
+        } catch (IOException | IllegalArgumentException | InvalidJsonException | FaultException _) {
             return Optional.empty();
         }
     }

@@ -106,46 +106,62 @@ public enum FindingKind {
             "check that the node and its machine are running, and that no firewall blocks the"
                     + " peer port (by default the HTTP port minus 1000).\n"
                     + "If the port accepts connections, then the node is paused or another program"
-                    + " uses the port. In that case, run `pharos doctor` on that machine"),
+                    + " uses the port. In that case, run `pharos doctor` on that machine. If the"
+                    + " node no longer exists or has a new address, correct the node list on all"
+                    + " nodes"),
     ENTRY_UNRESOLVED(
             UNREACHABLE,
             OBSERVER,
             "{place} is unreachable, so the cluster has to work without it:\n"
                     + "its host name cannot be resolved",
-            "correct the host name in the node list on all nodes, or add it to DNS or /etc/hosts"),
+            "if that node runs in a container that has stopped, start it. Otherwise"
+                    + " correct the host name in the node list on all nodes, or add it to DNS or"
+                    + " /etc/hosts"),
     PEER_PORT_CLOSED(
             UNREACHABLE,
             CLUSTER,
-            "{place} is running, but its peer port {port} is closed, so the cluster has to work without it:\n"
+            "{place} is running, but its peer port {port} is closed, so the cluster has"
+                    + " to work without it:\n"
                     + "it answers over HTTP, but connections to the peer port fail ({reason})",
-            "open the TCP port {port} of {place} for the other nodes: allow it in each firewall and network policy, and publish it if the node runs in a container.\n"
-                    + "If the port is open, run `pharos doctor` on that node, and compare the peer ports and the TLS settings of the nodes"),
+            "open the TCP port {port} of {place} for the other nodes: allow it in each"
+                    + " firewall and network policy, and publish it if the node runs in a"
+                    + " container.\n"
+                    + "If the port is open, run `pharos doctor` on that node, and compare the"
+                    + " peer ports and the TLS settings of the nodes"),
     NOT_CALLED_BACK(
             "peer-port-closed",
             UNREACHABLE,
             CLUSTER,
             "other nodes do not connect to {place}, so it cannot work with them:\n"
-                    + "it reaches {nodes}, but gets no connection from there on its peer port {port}",
-            "open the TCP port {port} of {place} for the other nodes: allow it in each firewall and network policy, and publish it if the node runs in a container.\n"
+                    + "it reaches {nodes}, but gets no connection from there on its peer port"
+                    + " {port}",
+            "open the TCP port {port} of {place} for the other nodes: allow it in each"
+                    + " firewall and network policy, and publish it if the node runs in a"
+                    + " container.\n"
                     + "If the port is open, add {place} to the node list of the other nodes"),
     NODE_STANDALONE(
             UNREACHABLE,
             CLUSTER,
             "{place} runs standalone, so it takes no part in the cluster",
-            "give {place} the same node list, and restart it in cluster mode, without `-m standalone`. Keep its data folder.\n"
-                    + "If the nodes have not formed a cluster yet, the cluster then starts with the data of that node"),
+            "give {place} the same node list, and restart it in cluster mode, without"
+                    + " `-m standalone`. Keep its data folder.\n"
+                    + "If the nodes have not formed a cluster yet, the cluster then starts with"
+                    + " the data of that node"),
     NODE_MOVED(
             UNREACHABLE,
             CLUSTER,
             "a node has moved from {place} to {address}, so the node list is out of date",
-            "in the node list on all nodes, replace {place} with {address}. If the list has both addresses, delete {place}.\n"
-                    + "If the entry is a host name, you can instead point that name to the new address"),
+            "in the node list on all nodes, replace {place} with {address}. If the list"
+                    + " has both addresses, delete {place}.\n"
+                    + "If the entry is a host name, you can instead point that name to the new"
+                    + " address"),
     NAME_HAS_OLD_ADDRESS(
             "node-moved",
             UNREACHABLE,
             CLUSTER,
             "a node has moved from {place} to {address}, so the node list is out of date",
-            "wait until the DNS name resolves to {address} instead of {place}, or correct its DNS records"),
+            "wait until the DNS name resolves to {address} instead of {place}, or"
+                    + " correct its DNS records"),
     ENTRY_NOT_A_NODE(
             UNREACHABLE,
             OBSERVER,
@@ -199,9 +215,12 @@ public enum FindingKind {
             BROKEN,
             CLUSTER,
             "the cluster was recovered without {place}, so that node serves no clients:\n"
-                    + "the cluster {cluster} has gone on without the member, and their data cannot be merged",
-            "stop {place}, move its data folder elsewhere, and start the node again. The node then joins the cluster and receives the data.\n"
-                    + "Keep the old folder, because it may have writes that the cluster lacks. docs/cluster-failures.md explains how to find them"),
+                    + "the cluster {cluster} has gone on without the member, and their data"
+                    + " cannot be merged",
+            "stop {place}, move its data folder elsewhere, and start the node again."
+                    + " The node then joins the cluster and receives the data.\n"
+                    + "Keep the old folder, because it may have writes that the cluster lacks."
+                    + " docs/cluster-failures.md explains how to find them"),
     CLUSTERS_MIXED(
             "other-cluster",
             UNREACHABLE,
@@ -215,7 +234,8 @@ public enum FindingKind {
             CLUSTER,
             "several nodes have their own data, so they cannot form one cluster:\n"
                     + "this node ({place}) already has its own data, and {others}",
-            "decide which data you want to keep. Then stop the nodes with unwanted data, move their data folders elsewhere, and start those nodes again.\n"
+            "decide which data you want to keep. Then stop the nodes with unwanted"
+                    + " data, move their data folders elsewhere, and start those nodes again.\n"
                     + "To start from a backup, restore it on the first node of the cluster"),
     FOLDER_COPIED(
             UNREACHABLE,
@@ -223,7 +243,8 @@ public enum FindingKind {
             "two nodes have the same node id, so only one of them can be a member:\n"
                     + "the node at {place} has the same node id ({id}) as {other}, so one of them"
                     + " runs on a copy of the other node's data folder",
-            "stop the node that runs on the copy (the newer node), move its data folder elsewhere, and start that node again"),
+            "stop the node that runs on the copy (the newer node), move its data folder"
+                    + " elsewhere, and start that node again"),
     EVEN_MEMBERS(
             WARNING,
             CLUSTER,
@@ -291,13 +312,17 @@ public enum FindingKind {
             "the nodes have not formed a cluster, so writes that need a leader are refused:\n"
                     + "the cluster is not founded yet: {here} of {all} nodes are up, and it is"
                     + " waiting for {missing}",
-            "start the missing nodes.\nA cluster that is founded without them does not get their data. If they have no data, or will never start, run `pharos cluster form --without {entries}`"),
+            "start the missing nodes.\n"
+                    + "A cluster that is founded without them does not get their data. If they"
+                    + " have no data, or will never start, run `pharos cluster form --without"
+                    + " {entries}`"),
     FOUNDING_BLOCKED(
             "not-founded",
             NO_WRITES,
             OBSERVER,
             "the nodes have not formed a cluster, so writes that need a leader are refused:\n"
-                    + "the cluster is not founded yet: {here} of {all} nodes are connected, and it is waiting for {missing}",
+                    + "the cluster is not founded yet: {here} of {all} nodes are connected, and"
+                    + " it is waiting for {missing}",
             "{remedies}"),
     LIST_INCOMPLETE(
             "not-founded",
@@ -363,7 +388,9 @@ public enum FindingKind {
                     + "{missing}; {count}",
             "start the missing nodes, or repair the network between them.\n"
                     + "Until then, data may be out of date, and persistent instances keep their"
-                    + " last known health. If the missing nodes are permanently lost, run `pharos cluster recover` on a remaining node"),
+                    + " last known health. If the missing nodes have new addresses, correct the"
+                    + " node list on all nodes. If they are permanently lost, run `pharos"
+                    + " cluster recover` on a remaining node"),
     MAJORITY_BLOCKED(
             "no-majority",
             NO_WRITES,
@@ -377,7 +404,9 @@ public enum FindingKind {
             OBSERVER,
             "most members have lost their data, so writes that need a leader are refused:\n"
                     + "{missing}; {count}",
-            "if the data folders of these nodes still exist, put them back, and restart the nodes.\nIf the folders are lost, run `pharos cluster recover` on this node"),
+            "if the data folders of these nodes still exist, put them back, and restart"
+                    + " the nodes.\n"
+                    + "If the folders are lost, run `pharos cluster recover` on this node"),
 
     // Problems that clients have with the ports of a node.
     HTTP_UNREACHABLE(
@@ -505,7 +534,8 @@ public enum FindingKind {
             CLUSTER,
             "the API token {place} is in use, and its expiry time is {time}, so its clients are"
                     + " refused from then on",
-            "create a new token with `pharos token create`, and give it to the clients. Then run"
+            "create a new token with `pharos token create NAME`, and give it to the"
+                    + " clients. Then run"
                     + " `pharos token revoke {place}`"),
     SSO_INCOMPLETE(
             BROKEN,
@@ -734,7 +764,7 @@ public enum FindingKind {
             "Pharos cannot read the embedded database of Nacos in {place}, so clients do not get"
                     + " the configurations in it",
             "start Nacos on this data again, start Pharos with another data folder, and copy the"
-                    + " data with `pharos migrate import` or a link.\n"
+                    + " data with `pharos migrate import --nacos HOST:PORT` or a link.\n"
                     + "If you have copied the data already, or do not need it, rename or remove"
                     + " {place} and restart the node"),
 
@@ -954,7 +984,7 @@ public enum FindingKind {
             "a process has locked the data folder {place}, but does not respond like a node:"
                     + " {owner}, so the folder cannot be used",
             "if that process is a backup, a restore or a starting node, wait for it. If it is a"
-                    + " paused node (`ps` shows the state T), resume it with `kill -CONT`."
+                    + " paused node (`ps` shows the state T), resume it with `kill -CONT PID`."
                     + " Otherwise, stop the process and start the node again"),
     FOLDER_NOT_WRITABLE(
             NO_WRITES,

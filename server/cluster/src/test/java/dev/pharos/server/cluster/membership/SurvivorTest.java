@@ -1,0 +1,53 @@
+package dev.pharos.server.cluster.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.membership.ConsensusGroup.LogEnd;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The choice of the log with which a cluster is recovered. */
+final class SurvivorTest {
+    private static final List<NodeId> VOTERS =
+            Stream.of("a", "b", "c", "d").map(NodeId::new).toList();
+
+    @Test
+    void aLaterTermWinsOverALongerLog() {
+        Survivor later = survivor("a", new LogEnd(3, 10), "c", "d");
+        Survivor longer = survivor("b", new LogEnd(2, 15), "c", "d");
+        assertThat(Survivor.newest(List.of(longer, later))).isEqualTo(later);
+        assertThat(later.nextVoters()).isEqualTo(VOTERS.subList(0, 2));
+    }
+
+    @Test
+    void refusesIfASurvivorReachesAMemberThatHasNotAnswered() {
+        List<Survivor> all =
+                List.of(
+                        survivor("a", new LogEnd(1, 1), "c", "d"),
+                        survivor("b", new LogEnd(1, 1), "d"));
+        assertThatThrownBy(() -> Survivor.newest(all))
+                .hasMessageContaining("do not all reach each other");
+    }
+
+    @Test
+    void refusesIfASurvivorDoesNotReachAnotherSurvivor() {
+        List<Survivor> all =
+                List.of(
+                        survivor("a", new LogEnd(1, 1), "c", "d"),
+                        survivor("b", new LogEnd(1, 1), "a", "c", "d"));
+        assertThatThrownBy(() -> Survivor.newest(all))
+                .hasMessageContaining("do not all reach each other");
+    }
+
+    private static Survivor survivor(String id, LogEnd end, String... lost) {
+        NavigableMap<NodeId, String> names = new TreeMap<>();
+        Stream.of(lost).forEach(one -> names.put(new NodeId(one), one));
+        return new Survivor(new NodeId(id), end, VOTERS, names, 0, Optional.empty());
+    }
+}
