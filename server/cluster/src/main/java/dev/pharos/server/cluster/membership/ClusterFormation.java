@@ -87,9 +87,9 @@ sealed interface ClusterFormation {
             return new Found();
         }
         Optional<String> cluster =
-                observation.seeds().stream()
+                observation.clusterHolders().stream()
                         .filter(SeedStatus::reached)
-                        .flatMap(seed -> seed.clusterOfData().stream())
+                        .flatMap(seed -> seed.cluster().stream())
                         .findFirst();
         if (cluster.isPresent() && observation.isComplete()) {
             return new Join(cluster.get());
@@ -110,16 +110,15 @@ sealed interface ClusterFormation {
         if (copy.isPresent()) {
             return Optional.of(new Refuse(new ClusterFindings(observation).copy(copy.get())));
         }
-        List<SeedStatus> clusters =
-                observation.seeds().stream()
-                        .filter(seed -> seed.clusterOfData().isPresent())
-                        .toList();
+        List<SeedStatus> clusters = observation.clusterHolders();
         List<SeedStatus> filled =
                 observation.seeds().stream()
                         .filter(seed -> !observation.isSelf(seed) && seed.cluster().isEmpty())
                         .filter(SeedStatus::hasData)
                         .toList();
-        if (clusters.stream().map(SeedStatus::cluster).distinct().count() > 1) {
+        // Until a node has reported, it may only be waiting for the cluster of its handshake.
+        if (observation.isComplete()
+                && clusters.stream().map(SeedStatus::cluster).distinct().count() > 1) {
             Phrase memberships =
                     Phrase.list(
                             clusters.stream().map(ClusterFormation::describeMembership).toList());

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -107,6 +108,19 @@ public record ClusterObservation(
                                                                                                 ours))
                                                                 .isPresent())
                                         .findFirst());
+    }
+
+    /**
+     * Returns the entries of the nodes that have a cluster's data, unless a recovery is seen to
+     * have replaced that cluster.
+     */
+    public List<SeedStatus> clusterHolders() {
+        List<String> all = seeds.stream().flatMap(seed -> seed.clusterOfData().stream()).toList();
+        Predicate<String> isCurrent =
+                id -> all.stream().noneMatch(other -> ClusterLineage.replaces(other, id));
+        return seeds.stream()
+                .filter(seed -> seed.clusterOfData().filter(isCurrent).isPresent())
+                .toList();
     }
 
     /** Returns the node list entry of the given node. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.report.ClusterLineage;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeReport;
 import dev.pharos.server.cluster.report.NodeTrouble;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -61,6 +63,21 @@ final class ClusterFormationTest {
     void foundsWithDataIfTheOthersAreEmpty() {
         assertThat(ClusterFormation.decide(clusterObservation("b", filled(), other("a", empty()))))
                 .isEqualTo(new ClusterFormation.Found());
+    }
+
+    @Test
+    void joinsARecoveredClusterAlthoughALostMemberIsBack() {
+        String recovered = ClusterLineage.next("c1", new Random(1));
+        assertThat(
+                        ClusterFormation.decide(
+                                clusterObservation(
+                                        "a", empty(), member(2, "c1"), member(3, recovered))))
+                .isEqualTo(new ClusterFormation.Join(recovered));
+        assertThat(
+                        ClusterFormation.decide(
+                                clusterObservation(
+                                        "a", empty(), member(2, "c2"), member(3, recovered))))
+                .isInstanceOf(ClusterFormation.Refuse.class);
     }
 
     @Test
@@ -314,6 +331,17 @@ final class ClusterFormationTest {
         Handshake handshake = greeting(id, 2, Optional.empty());
         return new SeedStatus(
                 entry(2), Optional.of(handshake), true, 0, PeerProblem.NONE, Optional.of(report));
+    }
+
+    private static SeedStatus member(int number, String cluster) {
+        Handshake handshake = greeting("m" + number, number, Optional.of(cluster));
+        return new SeedStatus(
+                entry(number),
+                Optional.of(handshake),
+                true,
+                0,
+                PeerProblem.NONE,
+                Optional.of(filled()));
     }
 
     private static SeedStatus notContacted() {
