@@ -12,6 +12,14 @@
 
     <module name="JavadocPackage" />
 
+    <!-- Finds a test of an exception's message, and a search for words of the C library. -->
+    <module name="RegexpMultiline">
+        <property name="id" value="errorText" />
+        <property name="fileExtensions" value="java" />
+        <property name="format" value="(get(Localized)?Message|getReason)\(\)\)?(\s*\.toLowerCase\([\w.]*\))?\s*\.(contains|startsWith|endsWith|matches|equals)\(|\.(contains|startsWith|endsWith|equals)\(\s*&quot;[^&quot;]*(?i:refused|timed out|in use|no space|reset by|broken pipe|permission denied|no route|too many open)" />
+        <property name="message" value="Recognize an error by its type or with SystemError. The C library translates its texts." />
+    </module>
+
     <module name="SuppressWarningsFilter" />
     <!-- Only main sources are documented for readers of other packages. -->
     <module name="SuppressionSingleFilter">
@@ -31,6 +39,11 @@
     <module name="SuppressionSingleFilter">
         <property name="id" value="console" />
         <property name="files" value="[\\/](Cli|Demo|Shutdown)?Main\.java$|[\\/](bench|testkit|runner)[\\/](src|clients)[\\/]" />
+    </module>
+    <!-- Tests compare messages. A database driver has no code for some of its own errors. -->
+    <module name="SuppressionSingleFilter">
+        <property name="id" value="errorText" />
+        <property name="files" value="[\\/](test|testkit|bench)[\\/]|[\\/]SqlErrors\.java$" />
     </module>
     <!-- A server may pause between two looks, and a benchmark lasts as long as it is told to. -->
     <module name="SuppressionSingleFilter">

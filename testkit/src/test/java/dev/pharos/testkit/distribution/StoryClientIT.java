@@ -10,15 +10,22 @@ import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.database.NacosDatabase;
 import dev.pharos.testkit.distribution.ThreeUnpackedNodes.Lead;
 import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.Tools;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Three nodes on MariaDB lose two leaders, while an application uses the official Java client. */
+/**
+ * Three nodes on MariaDB lose two leaders, while an application uses the official Java client. The
+ * nodes run in the locale zh_CN.UTF-8, in which the C library translates its error texts.
+ */
 final class StoryClientIT {
     private static final Path FOLDER = Path.of("target", "story-client");
+    private static final Map<String, String> CHINESE = Map.of("LANG", "zh_CN.UTF-8");
 
     @Test
     void servesEverythingAcknowledgedAfterTwoLeadersWereKilled() throws Exception {
@@ -33,7 +40,7 @@ final class StoryClientIT {
                         NacosDatabase.properties(database),
                         StandardOpenOption.APPEND);
             }
-            nodes.start();
+            nodes.start(CHINESE);
             List<String> addresses =
                     nodes.unpackedNodes().stream().map(UnpackedNode::address).toList();
             var workspace = ClientWorkspace.at(String.join(",", addresses), FOLDER, "application");
@@ -72,7 +79,10 @@ final class StoryClientIT {
                             refusal -> refusal.contains(reason));
         }
 
-        first.unpackedNode().start();
+        checkThatRefusalsAreRecognized(last);
+        checkThatATakenPortIsRecognized(first.unpackedNode());
+
+        first.unpackedNode().start(CHINESE);
         Lead third = ThreeUnpackedNodes.leaderOf(List.of(last, first.unpackedNode()));
         assertThat(third.term()).isGreaterThan(second.term());
         var curl = third.unpackedNode().curl();
@@ -81,5 +91,27 @@ final class StoryClientIT {
         await().untilAsserted(() -> assertThat(curl.instances("orders")).contains("127.0.0.2"));
         client.publish("app", "after the restart");
         client.expectContent("app", "after the restart");
+    }
+
+    private static void checkThatRefusalsAreRecognized(UnpackedNode node) throws Exception {
+        await().untilAsserted(
+                        () ->
+                                assertThat(node.home().script(CHINESE, "pharos", "doctor").text())
+                                        .contains("entry-refused"));
+        // The C library maps its catalogue into the process when it first translates a text.
+        Path maps =
+                Path.of(
+                        "/proc",
+                        String.valueOf(UnpackedDistribution.pid(node.home().folder())),
+                        "maps");
+        Tools.found(
+                Files.exists(maps) && Files.readString(maps).contains("zh_CN/LC_MESSAGES/libc.mo"),
+                "the node's C library does not speak Chinese; install libc-l10n and the locale zh_CN.UTF-8");
+    }
+
+    private static void checkThatATakenPortIsRecognized(UnpackedNode stopped) throws Exception {
+        try (ServerSocket _ = new ServerSocket(stopped.grpcPort())) {
+            assertThat(stopped.home().script(CHINESE, "startup.sh").text()).contains("port-taken");
+        }
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Three unpacked nodes on one machine, with the same list of their addresses. */
@@ -56,8 +57,13 @@ record ThreeUnpackedNodes(List<UnpackedNode> unpackedNodes) implements AutoClose
 
     /** Starts the nodes one after the other, and waits until they form a cluster. */
     void start() throws IOException, InterruptedException {
+        start(Map.of());
+    }
+
+    /** Like {@link #start()}, with these environment variables. */
+    void start(Map<String, String> variables) throws IOException, InterruptedException {
         for (UnpackedNode unpackedNode : unpackedNodes) {
-            unpackedNode.start();
+            unpackedNode.start(variables);
         }
         for (UnpackedNode unpackedNode : unpackedNodes) {
             await().untilAsserted(

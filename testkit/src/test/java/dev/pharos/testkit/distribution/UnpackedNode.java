@@ -15,7 +15,12 @@ import java.util.Map;
  */
 record UnpackedNode(UnpackedDistribution home, String address, Curl curl) {
     void start() throws IOException, InterruptedException {
-        ProcessResult result = home.script(Map.of(), "startup.sh");
+        start(Map.of());
+    }
+
+    /** Starts the node with these environment variables. */
+    void start(Map<String, String> variables) throws IOException, InterruptedException {
+        ProcessResult result = home.script(variables, "startup.sh");
         assertThat(result.status()).as(result.text()).isZero();
     }
 

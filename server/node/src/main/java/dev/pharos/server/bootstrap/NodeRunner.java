@@ -12,7 +12,6 @@ import dev.pharos.server.bootstrap.node.NodeComponents;
 import dev.pharos.server.bootstrap.node.OperatorAccess;
 import dev.pharos.server.bootstrap.node.StoreGuard;
 import dev.pharos.server.bootstrap.ports.HostAddressDetector;
-import dev.pharos.server.bootstrap.ports.ListenPorts;
 import dev.pharos.server.bootstrap.ports.TlsPorts;
 import dev.pharos.server.bootstrap.process.IdleHeapTrimmer;
 import dev.pharos.server.bootstrap.process.OpenFileLimit;
@@ -30,6 +29,7 @@ import dev.pharos.server.cluster.membership.ClusterMembership;
 import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.cluster.report.StoreMark;
 import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.files.SystemError;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.logging.AccessLog;
 import dev.pharos.server.logging.LogFiles;
@@ -49,7 +49,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -141,8 +140,7 @@ final class NodeRunner implements AutoCloseable {
             // The class Main also prints this message to standard error.
             LOG.info("cannot start: {}", e.getMessage());
             closeAll();
-            if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-                    .anyMatch(ListenPorts::isTaken)) {
+            if (SystemError.ADDRESS_IN_USE.hasCaused(e)) {
                 // This node has closed its own ports, so any port still in use belongs to another
                 // process.
                 List<Findings.Finding> taken = StartCheck.takenPorts(settings);

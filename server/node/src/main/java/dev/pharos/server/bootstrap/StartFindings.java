@@ -10,6 +10,7 @@ import dev.pharos.server.bootstrap.process.OpenFileLimit;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.storage.DatabaseStorage;
 import dev.pharos.server.cluster.membership.ClusterStateFile;
+import dev.pharos.server.files.SystemError;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.folder.DiskCheck;
 import dev.pharos.server.settings.LoadedSettings;
@@ -25,10 +26,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Checks a stopped node for problems that would prevent it from starting or from working well.
@@ -75,11 +74,9 @@ public final class StartFindings {
     }
 
     static Optional<Finding> ofFailure(Exception failure, Path folder, Optional<Finding> space) {
-        // Java has no exception type for a full disk (ENOSPC), so match the message. The message
-        // may be about a different disk, such as the disk with the log files. Report a problem only
-        // if the data folder's own disk is full.
-        if (Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                .anyMatch(one -> String.valueOf(one.getMessage()).contains("No space left"))) {
+        // The failure may be about a different disk, such as the disk with the log files. Report a
+        // problem only if the data folder's own disk is full.
+        if (SystemError.NO_SPACE.hasCaused(failure)) {
             return space.filter(one -> one.kind() == FindingKind.DISK_FULL);
         }
         if (failure instanceof FindingException || !(failure instanceof IOException)) {

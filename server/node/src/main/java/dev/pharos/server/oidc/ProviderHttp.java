@@ -116,6 +116,7 @@ final class ProviderHttp {
         return response;
     }
 
+    @SuppressWarnings("checkstyle:errorText") // The JDK never translates this text.
     private static Phrase reason(Throwable failure) {
         if (failure instanceof TimeoutException) {
             return new Phrase("no complete answer within {seconds} seconds")

@@ -3,8 +3,8 @@ package dev.pharos.server.api.net;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.files.SystemError;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.StageFailures;
 import io.netty.bootstrap.AbstractBootstrap;
@@ -19,7 +19,6 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -78,17 +77,16 @@ public final class TcpListener implements AutoCloseable {
      * that bind their own sockets also use this method.
      */
     public static IOException refused(InetSocketAddress address, Object key, Throwable cause) {
-        String text =
-                String.valueOf(StageFailures.root(cause).getMessage()).toLowerCase(Locale.ROOT);
+
         int port = address.getPort();
         Phrase line;
-        if (text.contains("in use")) {
+        if (SystemError.ADDRESS_IN_USE.hasCaused(cause)) {
             line = new Phrase("port {port} is taken by another program").with("port", port);
-        } else if (text.contains("permission")) {
+        } else if (SystemError.ACCESS_DENIED.hasCaused(cause)) {
             line =
                     new Phrase("port {port} needs privileges that this user does not have")
                             .with("port", port);
-        } else if (text.contains("assign") || address.isUnresolved()) {
+        } else if (SystemError.ADDRESS_NOT_AVAILABLE.hasCaused(cause) || address.isUnresolved()) {
             return new PhrasedException(
                     new Phrase("{host} is not an address of this machine")
                             .with("host", address.getHostString()),
@@ -97,7 +95,7 @@ public final class TcpListener implements AutoCloseable {
             line =
                     new Phrase("port {port} cannot be opened: {reason}")
                             .with("port", port)
-                            .with("reason", ForeignText.of(text));
+                            .with("reason", Phrase.messageOf(StageFailures.root(cause)));
         }
         return new PhrasedException(
                 Phrase.of(key).isEmpty()

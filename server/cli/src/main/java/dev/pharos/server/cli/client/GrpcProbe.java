@@ -11,8 +11,8 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.security.cert.CertificateException;
 import java.util.Optional;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -84,8 +84,8 @@ public final class GrpcProbe {
             socket.startHandshake();
             return true;
         } catch (IOException e) {
-            return e.getCause() instanceof CertificateException
-                    || String.valueOf(e.getMessage()).contains("fatal alert");
+            // If the other side has only closed the connection, the cause is an IOException.
+            return e instanceof SSLHandshakeException && !(e.getCause() instanceof IOException);
         }
     }
 

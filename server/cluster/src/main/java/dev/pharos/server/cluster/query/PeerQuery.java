@@ -46,6 +46,7 @@ record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> an
     }
 
     /** Returns whether {@link #ask} has failed because the node's release lacks this query. */
+    @SuppressWarnings("checkstyle:errorText") // The text is a part of the protocol between nodes.
     boolean isUnknownToPeer(Throwable failure) {
         return String.valueOf(StageFailures.cause(failure).getMessage())
                 .contains(UNKNOWN + number + " ");

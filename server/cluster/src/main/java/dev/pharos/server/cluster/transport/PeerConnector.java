@@ -8,6 +8,7 @@ import dev.pharos.server.tls.TlsPort;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.CorruptedFrameException;
 import java.net.ConnectException;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import javax.net.ssl.SSLException;
@@ -340,20 +340,20 @@ final class PeerConnector {
 
     /** Converts a connection failure into a problem description for operators. */
     static PeerProblem describe(Throwable cause) {
-        String message = String.valueOf(cause.getMessage());
-        if (message.toLowerCase(Locale.ROOT).contains("connection refused")) {
-            return new PeerProblem(Kind.REFUSED, "connection refused");
-        }
-        if (cause instanceof NoRouteToHostException
-                || (cause instanceof ConnectException && message.contains("timed out"))) {
+        // The timeout is checked first, because Netty's exception is a ConnectException too. That
+        // timeout ends an attempt long before the timeout of the operating system.
+        if (cause instanceof ConnectTimeoutException || cause instanceof NoRouteToHostException) {
             return new PeerProblem(Kind.SILENT, "it does not answer");
+        }
+        if (cause instanceof ConnectException) {
+            return new PeerProblem(Kind.REFUSED, "connection refused");
         }
         if (cause.getCause() instanceof SSLException) {
             return PeerProblem.failed(TlsPort.describe(cause));
         }
         if (cause instanceof CorruptedFrameException
                 && !(cause instanceof PeerFrameCodec.UnexpectedTlsException)) {
-            return new PeerProblem(Kind.NOT_A_NODE, message);
+            return new PeerProblem(Kind.NOT_A_NODE, String.valueOf(cause.getMessage()));
         }
         return cause instanceof UnknownHostException
                 ? new PeerProblem(Kind.UNRESOLVED, "its host name cannot be resolved")

@@ -3,6 +3,7 @@ package dev.pharos.server.bootstrap.ports;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.net.TcpListener;
 import dev.pharos.server.diagnosis.PortOwner;
+import dev.pharos.server.files.SystemError;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKey;
 import dev.pharos.server.settings.SettingKeys;
@@ -91,7 +92,7 @@ public record ListenPorts(String address, int http, int grpc) {
     public static Optional<Finding> taken(InetSocketAddress address, Object key) {
         int port = address.getPort();
         return refusal(address)
-                .filter(ListenPorts::isTaken)
+                .filter(SystemError.ADDRESS_IN_USE::hasCaused)
                 .map(
                         _ ->
                                 FindingKind.PORT_TAKEN
@@ -99,15 +100,6 @@ public record ListenPorts(String address, int http, int grpc) {
                                         .with("port", port)
                                         .with("owner", PortOwner.describe(address))
                                         .with("key", key));
-    }
-
-    /**
-     * Returns whether a failure means that a port is in use. This checks the exception's message,
-     * because neither Java nor Netty's native transport has a specific exception type for a port
-     * that is in use.
-     */
-    public static boolean isTaken(Throwable failure) {
-        return String.valueOf(failure.getMessage()).contains(" in use");
     }
 
     private static Optional<IOException> refusal(InetSocketAddress address) {

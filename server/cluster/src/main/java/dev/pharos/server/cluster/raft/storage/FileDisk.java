@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.files.SystemError;
 import dev.pharos.server.metrics.Histogram;
 import java.io.File;
 import java.io.IOException;
@@ -71,14 +72,13 @@ public record FileDisk(Path folder, Histogram syncs) implements Disk {
     }
 
     /**
-     * Returns whether a failure was caused by a full disk. It checks the system's error message,
-     * and also the free space, because the message may not be in English.
+     * Returns whether a failure was caused by a full disk. It also checks the free space, because
+     * Java does not reveal the error code on Windows.
      */
     private static boolean isFull(Path path, IOException e, int wanted) {
-        String message = String.valueOf(e.getMessage());
         File folder = path.resolveSibling(".").toFile();
-        return message.contains("No space left")
-                || message.contains("quota exceeded")
+        return SystemError.NO_SPACE.hasCaused(e)
+                || SystemError.QUOTA_EXCEEDED.hasCaused(e)
                 || (folder.exists() && folder.getUsableSpace() < wanted + SPARE_BYTES);
     }
 
