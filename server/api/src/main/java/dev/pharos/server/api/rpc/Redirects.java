@@ -86,6 +86,12 @@ public final class Redirects implements AutoCloseable {
     private static final Duration RETURN = Duration.ofSeconds(10);
 
     /**
+     * Replaces {@link #RETURN} while this node is cut off. A client then waits for a timeout at
+     * each silent node before it comes back.
+     */
+    private static final Duration SLOW_RETURN = Duration.ofSeconds(45);
+
+    /**
      * How often a redirected client may reconnect to this node before the node stops redirecting
      * it. Several attempts are needed, because a proxy or the client's random choice may select
      * this node again.
@@ -113,14 +119,6 @@ public final class Redirects implements AutoCloseable {
     private static final int REMEMBERED_MAX = 100_000;
 
     /**
-     * A node that is cut off stops redirecting after this many returns, if few clients stayed away.
-     */
-    private static final int FUTILE_RETURNS = 24;
-
-    /** Redirects are futile if at least this share of the redirected clients comes back. */
-    private static final double FUTILE_SHARE = 0.9;
-
-    /**
      * After this time, a node that is cut off tries again, because other nodes may have recovered.
      */
     private static final Duration FUTILE_EXPIRY = Duration.ofMinutes(2);
@@ -141,10 +139,9 @@ public final class Redirects implements AutoCloseable {
     private int stepClients;
     private int turn;
 
-    /** How many redirected connections have ended since {@link #countedSinceNanos}. */
-    private int departed;
+    /** The outcomes of the redirects since {@link #countedSinceNanos}. */
+    private RedirectOutcomes outcomes = new RedirectOutcomes();
 
-    private int returned;
     private long countedSinceNanos;
     private final RepeatingTimer timer = new RepeatingTimer();
 
@@ -229,13 +226,17 @@ public final class Redirects implements AutoCloseable {
         // Check whether this client was redirected recently and has come back. If several clients
         // with the same origin were redirected, assume that it is the most recent one.
         Redirect last = left == null ? null : left.pollLast();
-        returned += last == null ? 0 : 1;
+        if (last != null) {
+            outcomes.returned(last.returns());
+        }
         clients.put(client, new Stay(runtime.nanos(), last == null ? 0 : last.returns() + 1));
     }
 
     synchronized void disconnected(Client client) {
         Stay stay = clients.remove(client);
-        departed += stay != null && stay.wasRedirected ? 1 : 0;
+        if (stay != null && stay.wasRedirected) {
+            outcomes.departed(stay.returns);
+        }
     }
 
     private boolean keepsClients() {
@@ -243,7 +244,7 @@ public final class Redirects implements AutoCloseable {
     }
 
     private synchronized boolean areRedirectsFutile() {
-        return returned >= FUTILE_RETURNS && returned >= FUTILE_SHARE * departed;
+        return outcomes.areFutile();
     }
 
     private void step(Consumer<Boolean> onChange) {
@@ -251,6 +252,7 @@ public final class Redirects implements AutoCloseable {
         // Reads the state of the cluster outside the lock of this object. Event loops need that
         // lock too, and must not wait while the state is read.
         List<Optional<NodeAddress>> targets = isKeeping ? List.of() : targets();
+        forgetDepartures(!isKeeping && readiness.isCutOff() ? SLOW_RETURN : RETURN);
         if (step(isKeeping, targets)) {
             onChange.accept(isKeeping);
         }
@@ -261,12 +263,10 @@ public final class Redirects implements AutoCloseable {
      * has changed.
      */
     private synchronized boolean step(boolean isKeeping, List<Optional<NodeAddress>> targets) {
-        forgetDepartures();
         boolean wasKeeping = unreadySteps == 0;
         unreadySteps = isKeeping ? 0 : Math.min(unreadySteps, NOTICE_STEPS) + 1;
         if (wasKeeping || !isWithin(countedSinceNanos, FUTILE_EXPIRY)) {
-            departed = 0;
-            returned = 0;
+            outcomes = new RedirectOutcomes();
             countedSinceNanos = runtime.nanos();
         }
         if (wasKeeping && !isKeeping) {
@@ -286,11 +286,11 @@ public final class Redirects implements AutoCloseable {
         return wasKeeping != isKeeping;
     }
 
-    private void forgetDepartures() {
+    private synchronized void forgetDepartures(Duration age) {
         if (remembered == 0) {
             return;
         }
-        departures.values().forEach(all -> all.removeIf(one -> !isWithin(one.atNanos(), RETURN)));
+        departures.values().forEach(all -> all.removeIf(one -> !isWithin(one.atNanos(), age)));
         departures.values().removeIf(Deque::isEmpty);
         remembered = departures.values().stream().mapToInt(Deque::size).sum();
     }

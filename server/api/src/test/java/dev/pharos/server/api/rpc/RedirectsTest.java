@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -201,6 +202,58 @@ final class RedirectsTest {
         isCutOff = true;
         steps(400);
         assertThat(all).filteredOn(client -> !client.targets.isEmpty()).hasSize(30);
+    }
+
+    @Test
+    void stopsRedirectingTheLivingClientsIfManyOthersAreDead() {
+        Redirects redirects = redirects(THIS);
+        redirects.start(_ -> {});
+        AtomicInteger moves = new AtomicInteger();
+        for (int i = 0; i < 200; i++) {
+            RecordingClient dead = connect(redirects, "dead " + i);
+            dead.onReset = () -> later(5, () -> redirects.disconnected(dead));
+            connectReturning(redirects, "living " + i, 1, moves);
+        }
+
+        isCutOff = true;
+        steps(400);
+
+        assertThat(moves).hasValueBetween(200, 300);
+    }
+
+    @Test
+    void recognizesAClientThatComesBackAfterTimeoutsAtSilentNodes() {
+        Redirects redirects = redirects(THIS);
+        redirects.start(_ -> {});
+        AtomicInteger moves = new AtomicInteger();
+        connectReturning(redirects, "client", 13, moves);
+
+        isCutOff = true;
+        steps(4 * 3600);
+
+        assertThat(moves).hasValue(8);
+    }
+
+    /** Connects a client that comes back some seconds after each redirect. */
+    private void connectReturning(
+            Redirects redirects, String origin, int seconds, AtomicInteger moves) {
+        RecordingClient client = connect(redirects, origin);
+        Runnable comeBack =
+                () -> {
+                    connectReturning(redirects, origin, seconds, moves);
+                    redirects.disconnected(client);
+                };
+        client.onReset =
+                () -> {
+                    if (client.targets.size() == 1) {
+                        moves.incrementAndGet();
+                        later(seconds, comeBack);
+                    }
+                };
+    }
+
+    private void later(int seconds, Runnable task) {
+        runtime.after(Duration.ofSeconds(seconds), runtime.tasks(), task);
     }
 
     private void steps(int count) {
