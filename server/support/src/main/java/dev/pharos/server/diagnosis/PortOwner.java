@@ -1,36 +1,20 @@
 package dev.pharos.server.diagnosis;
 
 import dev.pharos.core.model.Phrase;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Finds the process that already listens at a TCP address. It reads {@code /proc}, so it works only
  * on Linux.
  */
 public final class PortOwner {
-    private static final Path PROC = Path.of("/proc");
-    private static final String LISTENING = "0A";
-    private static final int ADDRESS = 1;
-    private static final int STATE = 3;
-    private static final int INODE = 9;
 
     private PortOwner() {}
 
@@ -95,54 +79,17 @@ public final class PortOwner {
 
     /** Returns the sockets that listen at a port, each with its address. */
     private static Map<String, InetAddress> listeners(int port) {
-        String end = ":" + HexFormat.of().withUpperCase().toHexDigits((short) port);
         Map<String, InetAddress> sockets = new HashMap<>();
-        for (String table : List.of("net/tcp", "net/tcp6")) {
-            try (BufferedReader lines = Files.newBufferedReader(PROC.resolve(table))) {
-                for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                    String[] row = line.strip().split(" +", -1);
-                    if (row.length > INODE
-                            && row[ADDRESS].endsWith(end)
-                            && row[STATE].equals(LISTENING)) {
-                        sockets.put(
-                                "socket:[" + row[INODE] + "]", host(row[ADDRESS].replace(end, "")));
-                    }
-                }
-            } catch (IOException _) { // This is not Linux, or IPv6 is disabled.
+        for (TcpSocket socket : TcpSocket.all()) {
+            if (socket.isListening() && socket.local().getPort() == port) {
+                sockets.put(socket.file(), socket.local().getAddress());
             }
         }
         return sockets;
     }
 
-    /**
-     * Parses an IP address from {@code /proc/net/tcp} or {@code tcp6}. These files show the address
-     * as 32-bit words in the machine's byte order.
-     */
-    private static InetAddress host(String hex) throws UnknownHostException {
-        ByteBuffer words = ByteBuffer.wrap(HexFormat.of().parseHex(hex));
-        byte[] bytes = new byte[words.remaining()];
-        ByteBuffer.wrap(bytes)
-                .order(ByteOrder.nativeOrder())
-                .asIntBuffer()
-                .put(words.asIntBuffer());
-        return InetAddress.getByAddress(bytes);
-    }
-
     /** Returns whether a process has one of these sockets or files open. */
     static boolean holdsAny(long pid, Set<String> targets) {
-        try (Stream<Path> files = Files.list(PROC.resolve(pid + "/fd"))) {
-            return files.map(PortOwner::target).anyMatch(targets::contains);
-        } catch (IOException | UncheckedIOException _) {
-            // The process belongs to another user, or has ended.
-            return false;
-        }
-    }
-
-    private static String target(Path link) {
-        try {
-            return Files.readSymbolicLink(link).toString();
-        } catch (IOException _) { // The file has just been closed.
-            return "";
-        }
+        return TcpSocket.openFiles(pid).stream().flatMap(Set::stream).anyMatch(targets::contains);
     }
 }

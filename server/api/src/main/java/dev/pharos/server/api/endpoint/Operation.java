@@ -176,7 +176,8 @@ public final class Operation {
         return new Route(
                 method(),
                 whole,
-                mode,
+                // The check of the caller reads files.
+                access() == Access.LOCAL_ADMIN ? Route.Mode.BLOCKING : mode,
                 authenticator,
                 location.errorRules(),
                 call -> serve(call, whole));

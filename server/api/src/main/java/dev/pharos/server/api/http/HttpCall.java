@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.diagnosis.LocalProxy;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.spi.Principal;
 import dev.pharos.server.text.JsonSize;
@@ -47,7 +48,16 @@ public final class HttpCall {
     private static final byte[] NOTHING = {};
     private static final Set<String> WITH_FORM = Set.of("POST", "PUT", "DELETE", "PATCH");
     private static final List<String> PROXY_HEADERS =
-            List.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via");
+            List.of(
+                    "Forwarded",
+                    "X-Forwarded-For",
+                    "X-Forwarded-Host",
+                    "X-Forwarded-Proto",
+                    "X-Forwarded-Client-Cert",
+                    "X-Real-IP",
+                    "Via",
+                    "X-Envoy-Attempt-Count",
+                    "l5d-client-id");
 
     /** The parameter for the text of a configuration, which is not parsed into a tree. */
     private static final String CONTENT = "content";
@@ -246,15 +256,22 @@ public final class HttpCall {
     }
 
     /**
-     * Returns whether the client runs on this machine. Returns false if the request has a header
-     * that proxies add, because a local proxy may forward requests from any machine.
+     * Returns whether the client runs on this machine. A local proxy may forward requests from any
+     * machine, so it does not count. Blocks if the caller has no login.
      */
     public boolean isFromThisMachine() {
-        InetAddress client = remote.getAddress();
+        return hasOwnAddress()
+                && PROXY_HEADERS.stream().noneMatch(headers::contains)
+                && !(principal().user().isEmpty() && LocalProxy.hasOpened(remote));
+    }
+
+    /**
+     * Returns whether the connection comes from an address of a network interface. A local program
+     * gets such an address unless it chooses another one, as Istio does with 127.0.0.6.
+     */
+    private boolean hasOwnAddress() {
         try {
-            // A local client may connect through any address of this machine, not only loopback.
-            return (client.isLoopbackAddress() || NetworkInterface.getByInetAddress(client) != null)
-                    && PROXY_HEADERS.stream().noneMatch(headers::contains);
+            return NetworkInterface.getByInetAddress(remote.getAddress()) != null;
         } catch (SocketException _) {
             return false;
         }
