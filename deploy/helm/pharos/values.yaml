@@ -12,6 +12,9 @@ image:
 replicas: 3
 
 # HTTP. gRPC is 1000 above, and the port for other nodes 1000 below. Choose it before the first start.
+# A network policy or a mesh must let clients reach HTTP and gRPC, and let the pods reach DNS and all
+# three ports of each other, even while they are not ready. A mesh must forward gRPC and the port for
+# other nodes as plain TCP. See "Use a network policy or a service mesh" in docs/containers.md.
 port: 8848
 contextPath: /nacos
 clusterDomain: cluster.local
@@ -26,6 +29,9 @@ env: []
 # Secret whose key cluster-secret lets nodes recognize each other. When empty, the first installation
 # generates one. Required with helm template and tools built on it, which cannot look that one up.
 existingSecret: ""
+# To change the secret, name the new Secret in existingSecret and the old Secret here. When all pods
+# have restarted, empty this value in a second upgrade.
+previousSecret: ""
 
 # To store the configurations in a database, set either mysql.host or postgresql.host. Without a host,
 # the configurations are stored on the volumes. Separate several hosts with commas; they share the port.

@@ -101,6 +101,13 @@ spec:
                 secretKeyRef:
                   name: {{ .Values.existingSecret | default (include "pharos.name" .) }}
                   key: cluster-secret
+            {{- with .Values.previousSecret }}
+            - name: PHAROS_CLUSTER_PREVIOUS_SECRET
+              valueFrom:
+                secretKeyRef:
+                  name: {{ . }}
+                  key: cluster-secret
+            {{- end }}
             # On the volume, so that they outlast the pod.
             - name: PHAROS_LOGS
               value: /home/nacos/data/logs

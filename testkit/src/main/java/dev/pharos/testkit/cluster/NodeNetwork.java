@@ -87,6 +87,21 @@ public final class NodeNetwork implements AutoCloseable {
         run("ip", "link", "set", cable(place), "down");
     }
 
+    /**
+     * Drops the TCP resets of a machine, so that its closed ports are silent. Needs {@code nft}.
+     */
+    public void hideClosedPorts(int place) {
+        Tools.require("nft");
+        run(
+                "ip",
+                "netns",
+                "exec",
+                namespace(place),
+                "nft",
+                "add table inet t; add chain inet t out { type filter hook output priority 0; };"
+                        + " add rule inet t out tcp flags & rst == rst drop");
+    }
+
     /** Removes a machine; the processes in it must have ended. */
     public void removeHost(int place) {
         execute("ip", "link", "del", cable(place)); // would outlive its namespace for a moment

@@ -90,6 +90,17 @@ final class HelmChartTest {
     }
 
     @Test
+    void passesThePreviousSecret() throws Exception {
+        assertThat(
+                        RenderedChart.with("previousSecret=old")
+                                .container()
+                                .at("env")
+                                .named("PHAROS_CLUSTER_PREVIOUS_SECRET")
+                                .text("valueFrom", "secretKeyRef", "name"))
+                .isEqualTo("old");
+    }
+
+    @Test
     void generatesNoSecretBesideAnExistingOne() throws Exception {
         RenderedChart chart = RenderedChart.with("existingSecret=own");
 

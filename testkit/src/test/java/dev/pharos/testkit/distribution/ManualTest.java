@@ -42,6 +42,7 @@ final class ManualTest {
                     "docs/cluster.md",
                     "docs/restart.md",
                     "docs/members.md",
+                    "docs/two-rooms.md",
                     "docs/cluster-failures.md",
                     "docs/cannot-connect.md",
                     "docs/team-access.md",

@@ -106,7 +106,8 @@ final class StoryClientIT {
                         "maps");
         Tools.found(
                 Files.exists(maps) && Files.readString(maps).contains("zh_CN/LC_MESSAGES/libc.mo"),
-                "the node's C library does not speak Chinese; install libc-l10n and the locale zh_CN.UTF-8");
+                "the node's C library does not speak Chinese; install libc-l10n and the"
+                        + " locale zh_CN.UTF-8");
     }
 
     private static void checkThatATakenPortIsRecognized(UnpackedNode stopped) throws Exception {

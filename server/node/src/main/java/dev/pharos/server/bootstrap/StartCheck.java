@@ -169,12 +169,8 @@ public final class StartCheck {
         if (list.dnsName().isEmpty() && PeerBinding.findEntry(list.seeds(), own).isEmpty()) {
             all.add(FindingKind.NODE_NOT_LISTED.at(list.source()).with("address", own));
         }
-        if (list.dnsName().isEmpty() && seeds.size() % 2 == 0) {
-            all.add(
-                    FindingKind.EVEN_MEMBERS
-                            .at(list.source())
-                            .with("count", seeds.size())
-                            .with("fewer", seeds.size() - 1));
+        if (list.dnsName().isEmpty() && seeds.size() == 2) {
+            all.add(FindingKind.EVEN_MEMBERS.at(list.source()));
         }
         return all;
     }

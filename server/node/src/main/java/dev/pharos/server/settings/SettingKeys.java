@@ -33,6 +33,9 @@ import java.util.Locale;
  * ComponentSettings} copies the values into a record for each component.
  */
 public final class SettingKeys {
+    /** The value of {@link #PREVIOUS_SECRET} for a cluster that has had no secret. */
+    public static final String NO_SECRET = "none";
+
     /** The value of {@link #CLUSTER_SECRET} that makes the cluster generate a secret. */
     public static final String SECRET_MADE = "generate";
 
@@ -186,6 +189,13 @@ public final class SettingKeys {
                             + " 'generate', the node that creates the cluster generates a"
                             + " secret. Run 'pharos cluster token' on that node to get the"
                             + " secret for the other nodes.");
+    public static final SettingKey<String> PREVIOUS_SECRET =
+            CLUSTER.free(
+                    SettingKey.text("pharos.cluster.previous-secret", "", SECRET),
+                    "A second secret that this node accepts, so that you can change"
+                            + " pharos.cluster.secret one node at a time. The value 'none' accepts"
+                            + " nodes that have no secret yet. Remove this setting when all nodes"
+                            + " have the new secret.");
     public static final SettingKey<Integer> PEER_PORT_OFFSET =
             CLUSTER.equal(
                     SettingKey.integer("pharos.peer.port-offset", -1000, "-65535..65535"),

@@ -110,7 +110,8 @@ public record MaintenanceEndpoints(
                         json.objects("nodes", preview.nodes(), MaintenanceEndpoints::node)
                                 .number("members", preview.members())
                                 .number("majority", preview.majority())
-                                .phrases("mistakes", preview.mistakes()));
+                                .phrases("mistakes", preview.mistakes())
+                                .phrases("notes", preview.notes()));
     }
 
     private static void node(JsonWriter json, ListPreview.Node node) {

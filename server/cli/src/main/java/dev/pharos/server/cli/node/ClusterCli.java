@@ -114,6 +114,11 @@ public final class ClusterCli {
                                         + " {majority}")
                         .with("members", preview.number("members", 0))
                         .with("majority", preview.number("majority", 0)));
+        for (Phrase note : preview.phrases("notes")) {
+            command.line(
+                    new Phrase("note: {note}")
+                            .with("note", LogText.escape(command.language().text(note))));
+        }
         for (Phrase mistake : mistakes) {
             command.line(
                     new Phrase("mistake: {mistake}")
@@ -181,7 +186,9 @@ public final class ClusterCli {
                     new Phrase(
                             "pharos: this node has no cluster secret yet, so this is a new one. Add"
                                     + " the printed line to conf/application.properties on every"
-                                    + " node, then restart all nodes"));
+                                    + " node. In a running cluster, also add"
+                                    + " pharos.cluster.previous-secret=none, and restart one node at"
+                                    + " a time"));
         }
     }
 

@@ -73,7 +73,8 @@ record ListCheck(
                             .toList(),
                     List.of(
                             new Phrase("{reason}; the nodes would keep their previous list")
-                                    .with("reason", Phrase.messageOf(e))));
+                                    .with("reason", Phrase.messageOf(e))),
+                    List.of());
         }
         List<Phrase> mistakes = new ArrayList<>();
         for (List<String> entries : list.repeated()) {
@@ -115,7 +116,7 @@ record ListCheck(
         staying.keySet().forEach(voter -> nodes.add(staying(voter)));
         nodes.sort(Comparator.comparing(Node::address));
         mistakes.addAll(countMistakes(staying.keySet(), joining));
-        return new ListPreview(nodes, mistakes);
+        return new ListPreview(nodes, mistakes, tradeOffs(staying.size() + joining.size()));
     }
 
     /**
@@ -281,14 +282,6 @@ record ListCheck(
                             .with("running", running)
                             .with("members", members));
         }
-        if (members % 2 == 0) {
-            mistakes.add(
-                    new Phrase(
-                                    "a cluster of {members} members survives no more failures than"
-                                            + " a cluster of {fewer}; list an odd number of nodes")
-                            .with("members", members)
-                            .with("fewer", members - 1));
-        }
         if (!observation.hasLeader()) {
             mistakes.add(
                     new Phrase(
@@ -296,5 +289,21 @@ record ListCheck(
                                     + " pharos status to see why"));
         }
         return mistakes;
+    }
+
+    private static List<Phrase> tradeOffs(int members) {
+        if (members % 2 != 0 || members == 0) {
+            return List.of();
+        }
+        return List.of(
+                new Phrase(
+                                "{members} members survive no more failures than {fewer}. But if"
+                                        + " two server rooms have {half} members each, every"
+                                        + " acknowledged write is in both rooms. The loss of either"
+                                        + " room then stops writes until you recover the cluster;"
+                                        + " see docs/two-rooms.md")
+                        .with("members", members)
+                        .with("fewer", members - 1)
+                        .with("half", members / 2));
     }
 }

@@ -79,6 +79,7 @@ final class ReplicationPeers {
     List<HeardNode> applyReport(List<HeardNode> others, long nowMillis) {
         List<HeardNode> hidden = new ArrayList<>();
         for (HeardNode one : others) {
+            network.heardElsewhere(one.incarnation().node(), nowMillis - one.agoMillis());
             ReplicationPeer other = peers.get(one.incarnation().node());
             if (other != null && other.isShown()) {
                 other.heardElsewhere(one, nowMillis);

@@ -60,12 +60,8 @@ public record ClusterFindings(ClusterObservation observation) {
             all.add(notListed());
         }
         int members = observation.own().voters().size();
-        if (members % 2 == 0 && members == observation.listedSeeds().size()) {
-            all.add(
-                    FindingKind.EVEN_MEMBERS
-                            .at(CLUSTER)
-                            .with("count", members)
-                            .with("fewer", members - 1));
+        if (members == 2 && members == observation.listedSeeds().size()) {
+            all.add(FindingKind.EVEN_MEMBERS.at(CLUSTER));
         }
         all.addAll(clocks(nowMillis));
         return all;

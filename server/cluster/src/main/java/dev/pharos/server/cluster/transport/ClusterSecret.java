@@ -7,22 +7,28 @@ import dev.pharos.server.files.Hmac;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The secret that the nodes of a cluster share. Each side of a connection proves that it knows the
  * secret without sending it. To do so, it signs the handshakes of both sides together with a random
  * number from each side. The two sides produce different signatures, so an attacker cannot simply
  * send a received signature back.
+ *
+ * <p>While the operator changes the secret, a node also accepts the previous secret.
  */
 final class ClusterSecret {
     private static final int NONCE_BYTES = 16;
 
     private final SecureRandom random = new SecureRandom();
-    private volatile Optional<String> secret;
 
-    ClusterSecret(Optional<String> secret) {
-        this.secret = secret;
+    /** The accepted secrets, beginning with the current secret. An empty text means no secret. */
+    private volatile List<String> secrets;
+
+    ClusterSecret(Optional<String> secret, Optional<String> previous) {
+        this.secrets = Stream.concat(Stream.of(secret.orElse("")), previous.stream()).toList();
     }
 
     /**
@@ -39,20 +45,59 @@ final class ClusterSecret {
     }
 
     void replace(String known) {
-        secret = Optional.of(known);
+        secrets = Stream.concat(Stream.of(known), secrets.stream().skip(1)).toList();
     }
 
+    /** Returns whether this node has any secret. */
     boolean isSet() {
-        return secret.isPresent();
+        return secrets.stream().anyMatch(secret -> !secret.isEmpty());
     }
 
     /**
-     * Returns the signature with which one side of a connection proves that it knows the cluster
-     * secret. The result is in hex, or is an empty string if no secret is set.
+     * Returns the proofs of the accepting side, one for each secret. The previous secret comes
+     * first, because release 0.6.0 reads only the first proof.
      */
-    String proof(PeerFrame.Kind by, Transcript transcript) {
-        Optional<String> now = secret;
-        if (now.isEmpty()) {
+    List<String> welcomeProofs(Transcript transcript) {
+        return secrets.reversed().stream()
+                .map(secret -> proof(secret, PeerFrame.Kind.WELCOME, transcript))
+                .toList();
+    }
+
+    /**
+     * Returns the proof of the connecting side, made with the first secret that the accepting side
+     * has proved too. The result is empty if the two sides share no secret.
+     */
+    Optional<String> answer(List<String> welcomeProofs, Transcript transcript) {
+        return secrets.stream()
+                .filter(
+                        secret ->
+                                welcomeProofs.stream()
+                                        .anyMatch(
+                                                one ->
+                                                        proves(
+                                                                one,
+                                                                secret,
+                                                                PeerFrame.Kind.WELCOME,
+                                                                transcript)))
+                .findFirst()
+                .map(secret -> proof(secret, PeerFrame.Kind.PROOF, transcript));
+    }
+
+    /** Returns whether the proof of the connecting side fits one of the accepted secrets. */
+    boolean accepts(String proof, Transcript transcript) {
+        return secrets.stream()
+                .anyMatch(secret -> proves(proof, secret, PeerFrame.Kind.PROOF, transcript));
+    }
+
+    private static boolean proves(
+            String proof, String secret, PeerFrame.Kind by, Transcript transcript) {
+        return MessageDigest.isEqual(
+                proof.getBytes(UTF_8), proof(secret, by, transcript).getBytes(UTF_8));
+    }
+
+    /** Returns the signature of one side in hex, or an empty text if the secret is empty. */
+    private static String proof(String secret, PeerFrame.Kind by, Transcript transcript) {
+        if (secret.isEmpty()) {
             return "";
         }
         ByteWriter signed = new ByteWriter();
@@ -61,14 +106,6 @@ final class ClusterSecret {
         Handshake.FORMAT.write(signed, transcript.dialler());
         signed.text(transcript.answering());
         Handshake.FORMAT.write(signed, transcript.answerer());
-        return HexFormat.of().formatHex(Hmac.sha256(now.get().getBytes(UTF_8), signed.toBytes()));
-    }
-
-    /**
-     * Returns true if the other side of the connection knows the same secret, or if neither side
-     * has a secret.
-     */
-    boolean accepts(String proof, PeerFrame.Kind by, Transcript transcript) {
-        return MessageDigest.isEqual(proof.getBytes(UTF_8), proof(by, transcript).getBytes(UTF_8));
+        return HexFormat.of().formatHex(Hmac.sha256(secret.getBytes(UTF_8), signed.toBytes()));
     }
 }

@@ -155,7 +155,12 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         String theirs = in.text();
         Handshake handshake = Handshake.FORMAT.read(in);
         Optional<Phrase> refusal =
-                listener.refusal(handshake, (InetSocketAddress) channel.remoteAddress());
+                listener.refusal(handshake)
+                        .or(
+                                () ->
+                                        peerContext.secret().isSet()
+                                                ? Optional.empty()
+                                                : refusalOfAddress(handshake));
         if (refusal.isPresent()) {
             refuse(refusal.get());
             return;
@@ -170,7 +175,12 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         out.int32(PeerFrame.VERSION);
         out.text(nonce);
         Handshake.FORMAT.write(out, transcript.answerer());
-        out.text(peerContext.secret().proof(PeerFrame.Kind.WELCOME, transcript));
+        peerContext.secret().welcomeProofs(transcript).forEach(out::text);
+    }
+
+    private Optional<Phrase> refusalOfAddress(Handshake handshake) {
+        return listener.refusalOfAddress(
+                handshake, ((InetSocketAddress) channel.remoteAddress()).getAddress());
     }
 
     private void handleProof(ChannelHandlerContext context, ByteReader in) {
@@ -179,14 +189,17 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             refuse("the handshake message PROOF was sent out of order");
             return;
         }
-        if (!peerContext.secret().accepts(in.text(), PeerFrame.Kind.PROOF, before)) {
+        String proof = in.text();
+        if (!peerContext.secret().accepts(proof, before)) {
             refuse(
                     new Phrase(
                             "the secret is not that of this cluster; set the same"
                                     + " pharos.cluster.secret on all nodes"));
             return;
         }
-        Optional<Phrase> refusal = listener.register(before.dialler(), this);
+        Optional<Phrase> unlisted =
+                proof.isEmpty() ? refusalOfAddress(before.dialler()) : Optional.empty();
+        Optional<Phrase> refusal = unlisted.or(() -> listener.register(before.dialler(), this));
         if (refusal.isPresent()) {
             refuse(refusal.get());
             return;
@@ -264,17 +277,29 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     }
 
     private void refuse(Phrase reason) {
-        PeerFrame refusal =
-                PeerFrame.of(
-                        PeerFrame.Kind.REFUSE,
-                        out -> {
-                            out.text(reason.english());
-                            out.optional(
-                                    Optional.of(peerContext.self().get()), Handshake.FORMAT::write);
-                            // Release 0.4.0 stops reading here.
-                            out.text(reason.encodeFlat());
-                        });
-        channel.writeAndFlush(refusal).addListener(ChannelFutureListener.CLOSE);
+        channel.writeAndFlush(refusal(reason, false)).addListener(ChannelFutureListener.CLOSE);
+    }
+
+    /**
+     * Tells the other node that this node is shutting down. The other node then closes the
+     * connection. A close by this node could reset the connection, and lose the message.
+     * Thread-safe.
+     */
+    void sayGoodbye() {
+        var _ = channel.writeAndFlush(refusal(PeerProblem.SHUT_DOWN.translated(), true));
+    }
+
+    private PeerFrame refusal(Phrase reason, boolean isGoodbye) {
+        return PeerFrame.of(
+                PeerFrame.Kind.REFUSE,
+                out -> {
+                    out.text(reason.english());
+                    out.optional(Optional.of(peerContext.self().get()), Handshake.FORMAT::write);
+                    // Release 0.4.0 stops reading here.
+                    out.text(reason.encodeFlat());
+                    // Release 0.6.0 stops reading here.
+                    out.flag(isGoodbye);
+                });
     }
 
     private void check() {

@@ -9,6 +9,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -119,18 +121,20 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         }
         String theirs = in.text();
         Handshake handshake = Handshake.FORMAT.read(in);
-        String proof = in.text();
+        String first = in.text();
+        List<String> proofs = in.hasMore() ? List.of(first, in.text()) : List.of(first);
         connector.updateHandshake(handshake);
         ClusterSecret.Transcript transcript =
                 new ClusterSecret.Transcript(nonce, self, theirs, handshake);
+        Optional<String> mine = peerContext.secret().answer(proofs, transcript);
         if (self.isSameRun(handshake)) {
             end(PeerProblem.ITSELF);
-        } else if (!peerContext.secret().accepts(proof, PeerFrame.Kind.WELCOME, transcript)) {
-            end(new PeerProblem(Kind.WRONG_SECRET, secretProblem(!proof.isEmpty())));
+        } else if (mine.isEmpty()) {
+            end(new PeerProblem(Kind.WRONG_SECRET, secretProblem(!first.isEmpty())));
         } else {
             other = handshake;
-            String mine = peerContext.secret().proof(PeerFrame.Kind.PROOF, transcript);
-            send(PeerFrame.of(PeerFrame.Kind.PROOF, out -> out.text(mine)));
+
+            send(PeerFrame.of(PeerFrame.Kind.PROOF, out -> out.text(mine.get())));
         }
     }
 
@@ -163,9 +167,9 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private void handleRefusal(ByteReader in) {
         String reason = in.text();
         in.optional(Handshake.FORMAT::read).ifPresent(connector::updateHandshake);
-        end(
-                PeerProblem.ofRefusal(
-                        reason, in.hasMore() ? Phrase.decodeFlat(in.text()) : Phrase.EMPTY));
+        Phrase translated = in.hasMore() ? Phrase.decodeFlat(in.text()) : Phrase.EMPTY;
+        boolean isGoodbye = in.hasMore() && in.flag();
+        end(isGoodbye ? PeerProblem.SHUT_DOWN : PeerProblem.ofRefusal(reason, translated));
     }
 
     /** Sends pings, and closes the connection when the other node has been silent for too long. */

@@ -56,6 +56,8 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
     private final ConcurrentMap<OutboundConnection, NodeId> open = new ConcurrentHashMap<>();
     private final List<ReachabilityListener> reachabilityListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> statusListeners = new CopyOnWriteArrayList<>();
+    private final StoppedPeers stopped = new StoppedPeers();
+    private volatile boolean hasTargets;
     private volatile Handshake self;
     private volatile boolean closed;
 
@@ -65,7 +67,7 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
                 new PeerContext(
                         runtime,
                         settings,
-                        new ClusterSecret(settings.secret()),
+                        new ClusterSecret(settings.secret(), settings.previousSecret()),
                         new PeerMeter(),
                         () -> this.self);
         this.self = self;
@@ -141,6 +143,7 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
                     connector.start();
                 }
             }
+            hasTargets = true;
         }
     }
 
@@ -233,21 +236,64 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
         return routes.containsKey(peer);
     }
 
+    /**
+     * While a peer is silent without a known reason, the stopped peers count too. They may have
+     * restarted behind the same partition.
+     */
     @Override
     public int silentPeers() {
+        List<Optional<NodeId>> silent = silentTargets();
+        if (silent.stream().allMatch(id -> id.filter(stopped::contains).isPresent())) {
+            return 0;
+        }
+        long unknown = silent.stream().filter(Optional::isEmpty).count();
+        return (int) (unknown + silent.stream().flatMap(Optional::stream).distinct().count());
+    }
+
+    /**
+     * Returns the node that each silent target belonged to, or empty if the target has never
+     * answered. Leaves out the former addresses of nodes that have moved.
+     */
+    private List<Optional<NodeId>> silentTargets() {
         synchronized (connectors) {
-            return (int) connectors.values().stream().filter(PeerConnector::isSilent).count();
+            return connectors.values().stream()
+                    .filter(PeerConnector::isSilent)
+                    .map(connector -> connector.status().handshake().map(Handshake::id))
+                    .filter(id -> id.filter(one -> reaches(one) || one.equals(self.id())).isEmpty())
+                    .toList();
         }
     }
 
     /** A peer that this node has never reached may be at any address that has never answered. */
     @Override
     public boolean isStopped(NodeId peer) {
+        if (stopped.contains(peer) && !reaches(peer) && silentPeers() == 0) {
+            return true;
+        }
         List<PeerStatus> known = statusOf(Optional.of(peer));
         List<PeerStatus> candidates = known.isEmpty() ? statusOf(Optional.empty()) : known;
         return !candidates.isEmpty()
                 && candidates.stream()
                         .allMatch(one -> one.problem().kind() == PeerProblem.Kind.REFUSED);
+    }
+
+    @Override
+    public void heardElsewhere(NodeId peer, long atMillis) {
+        stopped.heardElsewhere(peer, atMillis);
+    }
+
+    /**
+     * Records that the process of a node has ended, unless the node is connected at a new address.
+     */
+    void setStopped(NodeId node) {
+        if (!reaches(node)) {
+            stopped.add(node, context.runtime().steadyMillis());
+        }
+    }
+
+    /** Records that a process with this id has sent its handshake. */
+    void setRunning(NodeId node) {
+        stopped.remove(node);
     }
 
     private List<PeerStatus> statusOf(Optional<NodeId> id) {
@@ -294,7 +340,7 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
         reachabilityListeners.add(added);
     }
 
-    /** Closes all connections. Blocks briefly. */
+    /** Tells the peers that this node stops, and closes all connections. Blocks briefly. */
     @Override
     public void close() {
         // Set the flag first, so that a late call of setTargets() from a membership check opens no
@@ -319,6 +365,18 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
             return remote.isLoopbackAddress()
                     || connectors.values().stream()
                             .anyMatch(connector -> connector.hasAddress(remote));
+        }
+    }
+
+    /**
+     * Returns whether this node knows the IP addresses of its node list well enough to say that the
+     * caller is not listed. It does not know them at its start, or while the caller's name does not
+     * resolve yet.
+     */
+    boolean knowsAddressesFor(Handshake caller) {
+        synchronized (connectors) {
+            return hasTargets
+                    && connectors.values().stream().noneMatch(one -> one.mayResolveTo(caller));
         }
     }
 

@@ -78,6 +78,12 @@ final class PeerConnector {
      */
     private boolean isPlain;
 
+    /**
+     * The node that has closed the last established connection. If its port refuses a connection
+     * afterwards, its process has ended. A refusal alone may come from a firewall.
+     */
+    private Optional<NodeId> closedBy = Optional.empty();
+
     private boolean waiting;
     private NodeRuntime.Timer retry = () -> {};
     private @Nullable OutboundConnection current;
@@ -91,6 +97,8 @@ final class PeerConnector {
 
     /** The addresses that the target's host name resolves to. */
     private volatile List<InetAddress> addresses = List.of();
+
+    private volatile boolean hasLookedUp;
 
     PeerConnector(
             PeerTarget target,
@@ -143,6 +151,13 @@ final class PeerConnector {
     /** Returns whether the target's host has this address. Thread-safe. */
     boolean hasAddress(InetAddress address) {
         return addresses.contains(address);
+    }
+
+    /**
+     * Returns whether the target's address is still unknown, and may be the caller's. Thread-safe.
+     */
+    boolean mayResolveTo(Handshake caller) {
+        return !hasLookedUp || (addresses.isEmpty() && target.entry().equals(caller.address()));
     }
 
     /**
@@ -232,6 +247,7 @@ final class PeerConnector {
             return;
         }
         addresses = found;
+        hasLookedUp = true;
         if (found.isEmpty()) {
             isAbsent = true;
             failed(
@@ -272,6 +288,8 @@ final class PeerConnector {
     }
 
     void updateHandshake(Handshake handshake) {
+        closedBy = Optional.empty();
+        owner.setRunning(handshake.id());
         update(Optional.of(handshake), status.reached(), status.sinceMillis(), status.problem());
     }
 
@@ -304,11 +322,18 @@ final class PeerConnector {
         owner.closed(outboundConnection);
         if (status.reached()) {
             LOG.info("connection to a node lost at={}: {}", target.socket(), problem);
+            Optional<NodeId> node = status.handshake().map(Handshake::id);
+            closedBy = node.filter(_ -> problem.kind() != Kind.SILENT);
+            node.filter(_ -> problem.equals(PeerProblem.SHUT_DOWN)).ifPresent(owner::setStopped);
         }
         failed(problem);
     }
 
     private void failed(PeerProblem problem) {
+        if (problem.kind() == Kind.REFUSED) {
+            closedBy.ifPresent(owner::setStopped);
+            closedBy = Optional.empty();
+        }
         PeerStatus now = status;
         long since = now.reached() ? context.runtime().steadyMillis() : now.sinceMillis();
         update(now.handshake(), false, since, problem);

@@ -35,7 +35,10 @@ record PeerFrame(Kind kind, int topic, long call, byte[] body, boolean isDropped
         PROOF(3),
         /** The connecting node may send messages from now on. */
         ACCEPT(4),
-        /** The connection is refused. The frame contains the reason. */
+        /**
+         * The connection is refused or ended. The frame contains the reason, and tells whether the
+         * accepting node is shutting down.
+         */
         REFUSE(5),
         PING(6),
         PONG(7),

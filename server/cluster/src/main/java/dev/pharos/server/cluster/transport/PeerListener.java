@@ -13,7 +13,9 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,6 +33,9 @@ final class PeerListener {
     private static final int CONNECTIONS_MAX = 256;
     private static final int LOGGED_REFUSALS_MAX = 256;
     private static final int HEAP_SHARE = 4;
+
+    /** The longest wait for a peer to confirm this node's shutdown by closing its connection. */
+    private static final int GOODBYE_MILLIS = 200;
 
     final BufferBudget messages =
             BufferBudget.ofHeap("peer-messages", new Phrase("messages of other nodes"), HEAP_SHARE);
@@ -117,6 +122,9 @@ final class PeerListener {
         if (channel != null) {
             channel.close().awaitUninterruptibly();
         }
+        List<InboundConnection> peers = List.copyOf(authenticated);
+        peers.forEach(InboundConnection::sayGoodbye);
+        peers.forEach(peer -> peer.channel().closeFuture().awaitUninterruptibly(GOODBYE_MILLIS));
         closeConnections();
     }
 
@@ -137,7 +145,7 @@ final class PeerListener {
     }
 
     /** Returns why a node with this handshake is refused, or empty if it is accepted. */
-    Optional<Phrase> refusal(Handshake handshake, InetSocketAddress remote) {
+    Optional<Phrase> refusal(Handshake handshake) {
         Handshake own = context.self().get();
         Phrase reason;
         if (handshake.isCopyOf(own)) {
@@ -157,17 +165,33 @@ final class PeerListener {
                             .with("cluster", own.cluster().orElseThrow())
                             .with("other", handshake.address())
                             .with("otherCluster", handshake.cluster().orElseThrow());
-        } else if (!context.secret().isSet() && !owner.expects(remote.getAddress())) {
-            reason =
-                    new Phrase(
-                                    "{address} is not in the list of the node at {node}; add that"
-                                            + " address to the node list, or set the same"
-                                            + " pharos.cluster.secret on all nodes")
-                            .with("address", remote.getAddress().getHostAddress())
-                            .with("node", own.address());
         } else {
             return Optional.empty();
         }
+        return logged(reason);
+    }
+
+    /** Returns why a node that proves no secret is refused, or empty if its address is accepted. */
+    Optional<Phrase> refusalOfAddress(Handshake handshake, InetAddress remote) {
+        // This is read first, so that a lookup that ends in between causes no false warning.
+        boolean isCertain = owner.knowsAddressesFor(handshake);
+        if (owner.expects(remote)) {
+            return Optional.empty();
+        }
+        if (!isCertain) {
+            return Optional.of(
+                    new Phrase("it has not resolved the addresses of its node list yet"));
+        }
+        return logged(
+                new Phrase(
+                                "{address} is not in the list of the node at {node}; add that"
+                                        + " address to the node list, or set the same"
+                                        + " pharos.cluster.secret on all nodes")
+                        .with("address", remote.getHostAddress())
+                        .with("node", context.self().get().address()));
+    }
+
+    private Optional<Phrase> logged(Phrase reason) {
         if (refused.size() < LOGGED_REFUSALS_MAX && refused.add(reason.english())) {
             LOG.warn("connection from another node refused: {}", reason);
         }
@@ -202,6 +226,7 @@ final class PeerListener {
         }
         pending.remove(connection.channel());
         authenticated.add(connection);
+        owner.setRunning(handshake.id());
         owner.handleInbound(handshake);
         return Optional.empty();
     }

@@ -20,6 +20,7 @@ public record PeerProblem(Kind kind, String text, Phrase translated) {
     static final PeerProblem SLOW =
             new PeerProblem(Kind.SLOW, "the network to it is slow or keeps breaking");
     static final PeerProblem CLOSED = failed(new Phrase("it closed the connection"));
+    static final PeerProblem SHUT_DOWN = failed(new Phrase("it has shut down"));
     static final PeerProblem ITSELF =
             failed(new Phrase("that address belongs to this node itself"));
 

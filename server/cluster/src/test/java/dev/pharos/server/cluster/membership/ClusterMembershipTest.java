@@ -401,10 +401,12 @@ final class ClusterMembershipTest {
                         "127.0.0.1:2 STAYS ",
                         "127.0.0.1:3 STAYS ",
                         "127.0.0.1:4 JOINS once it is running and at least one member lists it");
-        assertThat(preview(asked, Optional.of(testCluster.list(0, 1, 2, 3))))
-                .endsWith(
-                        "a cluster of 4 members survives no more failures than a cluster of 3; list"
-                                + " an odd number of nodes");
+        ListPreview even = asked.membership().preview(Optional.of(testCluster.list(0, 1, 2, 3)));
+        assertThat(even.mistakes()).isEmpty();
+        assertThat(even.notes())
+                .singleElement()
+                .asString()
+                .contains("no more failures than 3", "every acknowledged write is in both rooms");
         assertThat(preview(asked, Optional.of("typo.example,10.0.0.1,10.0.0.2")))
                 .contains(
                         "the name typo.example resolves to no address",

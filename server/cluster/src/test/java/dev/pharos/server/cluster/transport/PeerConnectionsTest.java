@@ -25,12 +25,18 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class PeerConnectionsTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -245,6 +251,96 @@ final class PeerConnectionsTest {
         one.setTargets(List.of(at(two)));
 
         awaitReached(one, "two");
+    }
+
+    /** An empty text means no secret. */
+    @ParameterizedTest
+    @CsvSource({"old, new", "'', new", "old, ''"})
+    void acceptsBothSecretsDuringAChange(String previous, String current) {
+        PeerConnections changing = changing("changing", previous, current);
+        Map<String, PeerConnections> accepted =
+                Map.of(
+                        "before", withSecret("before", previous),
+                        "after", withSecret("after", current),
+                        "same", changing("same", previous, current));
+        PeerConnections stranger = withSecret("stranger", "other");
+
+        changing.setTargets(
+                Stream.concat(Stream.of(stranger), accepted.values().stream())
+                        .map(PeerConnectionsTest::at)
+                        .toList());
+        accepted.forEach(
+                (name, node) -> {
+                    node.setTargets(List.of(at(changing)));
+                    awaitReached(node, "changing");
+                    awaitReached(changing, name);
+                });
+
+        stranger.setTargets(List.of(at(changing)));
+        awaitProblem(stranger, 0, "secret");
+        awaitProblem(changing, 0, "secret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "00"})
+    void refusesAWrongProofDuringAChange(String proof) throws Exception {
+        PeerConnections changing = changing("changing", "old", "new");
+        byte[] frame = bytes(PeerFrame.of(PeerFrame.Kind.PROOF, out -> out.text(proof)));
+
+        assertThat(answerTo(changing, hello("two"), frame)).contains("the secret is not that");
+    }
+
+    private PeerConnections withSecret(String id, String secret) {
+        return node(
+                id, 1, 0, Optional.of(secret).filter(text -> !text.isEmpty()), Optional.empty());
+    }
+
+    private PeerConnections changing(String id, String previous, String current) {
+        return node(
+                new PeerSettings(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        Phrase.of("test.port"),
+                        Optional.of(current).filter(text -> !text.isEmpty()),
+                        Optional.of(previous),
+                        PING,
+                        LONG,
+                        Optional.empty()),
+                greeting(id, 1, Optional.empty()));
+    }
+
+    @Test
+    void callsANodeUnlistedOnlyWhenItKnowsTheAddressesOfItsList() {
+        PeerConnections one = node("one", 1);
+        Handshake caller = greeting("two", 2, Optional.empty());
+        InetAddress remote = InetAddress.ofLiteral("192.0.2.1");
+        Supplier<String> refusal =
+                () -> one.listener.refusalOfAddress(caller, remote).orElseThrow().english();
+
+        assertThat(refusal.get()).contains("has not resolved");
+
+        one.setTargets(List.of(at(one)));
+        await().until(refusal::get, text -> text.contains("192.0.2.1 is not in the list"));
+    }
+
+    @Test
+    void remembersAShutdownAfterThePortHasFallenSilent() throws Exception {
+        PeerConnections one = nodeWithShortSilence();
+        PeerConnections two = node("two", 2);
+        int port = two.port();
+        one.setTargets(List.of(at(two)));
+        awaitReached(one, "two");
+
+        two.close();
+        try (ServerSocket _ = new ServerSocket(port, 50, InetAddress.getLoopbackAddress())) {
+            awaitProblem(one, 0, "silent");
+            await().during(Duration.ofSeconds(3))
+                    .until(() -> one.isStopped(id("two")) && one.silentPeers() == 0);
+
+            one.heardElsewhere(id("two"), runtime.steadyMillis());
+
+            assertThat(one.isStopped(id("two"))).isFalse();
+            assertThat(one.silentPeers()).isOne();
+        }
     }
 
     @Test

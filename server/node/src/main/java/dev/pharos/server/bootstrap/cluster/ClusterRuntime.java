@@ -116,6 +116,7 @@ public final class ClusterRuntime implements AutoCloseable {
                         binding.bind(),
                         new Phrase("?raft_port= in the node list"),
                         secret,
+                        plan.previousSecret(),
                         PING_INTERVAL,
                         PEER_TIMEOUT,
                         tls);
@@ -143,6 +144,9 @@ public final class ClusterRuntime implements AutoCloseable {
                 seedWatcher.current().source());
         if (secret.isEmpty() && binding.isOpen()) {
             findings.report(FindingKind.PEER_PORT_OPEN.at(port()));
+        }
+        if (plan.previousSecret().isPresent()) {
+            findings.report(FindingKind.PREVIOUS_SECRET_ACCEPTED.at(self.address()));
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
 /**
  * The cluster settings of a node.
  *
+ * @param previousSecret the secret that is accepted too, or an empty text for "no secret"
  * @param makesSecret whether the cluster generates its secret when it forms
  * @param announced the HTTP address that this node tells other nodes. The node's entry in the node
  *     list can override it.
@@ -24,6 +25,7 @@ import java.util.Optional;
 public record MembershipPlan(
         SeedListReader lists,
         Optional<String> secret,
+        Optional<String> previousSecret,
         boolean makesSecret,
         int portOffset,
         NodeAddress announced,
@@ -75,6 +77,7 @@ public record MembershipPlan(
                         Optional.of(announced.host()),
                         ClusterRuntime::addresses),
                 Optional.of(secret).filter(text -> !text.isBlank() && !makesSecret),
+                previousSecret(settings),
                 makesSecret,
                 offset,
                 announced,
@@ -82,5 +85,18 @@ public record MembershipPlan(
                 settings.of(SettingKeys.LISTEN_ADDRESS),
                 tls,
                 StateProbe.of(settings));
+    }
+
+    private static Optional<String> previousSecret(Settings settings) throws SettingException {
+        String previous = settings.of(SettingKeys.PREVIOUS_SECRET);
+        if (previous.equals(SettingKeys.SECRET_MADE)) {
+            throw new SettingException(
+                    SettingKeys.PREVIOUS_SECRET,
+                    previous,
+                    new Phrase("the generated secret itself, which pharos cluster token prints"));
+        }
+        return Optional.of(previous)
+                .filter(text -> !text.isBlank())
+                .map(text -> text.equals(SettingKeys.NO_SECRET) ? "" : text);
     }
 }

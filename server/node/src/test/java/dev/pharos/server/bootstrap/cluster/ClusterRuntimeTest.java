@@ -61,7 +61,7 @@ final class ClusterRuntimeTest {
                         finding -> {
                             assertThat(finding.name()).isEqualTo("peer-port-open");
                             assertThat(finding.place()).contains(":" + address.port());
-                            assertThat(finding.remedy()).contains("pharos.cluster.secret");
+                            assertThat(finding.remedy()).contains("pharos cluster token");
                         });
         assertThat(findings(open.with(SettingKeys.CLUSTER_SECRET, "s"), folder)).isEmpty();
         assertThat(findings(open.with(SettingKeys.LISTEN_ADDRESS, "127.0.0.1"), folder)).isEmpty();

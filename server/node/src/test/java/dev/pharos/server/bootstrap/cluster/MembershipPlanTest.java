@@ -31,6 +31,11 @@ final class MembershipPlanTest {
 
     @Test
     void secretIsConfiguredOrGenerated() throws Exception {
+        assertThat(plan(SET.with(SettingKeys.PREVIOUS_SECRET, "none")).previousSecret())
+                .contains("");
+        assertThatThrownBy(() -> plan(SET.with(SettingKeys.PREVIOUS_SECRET, "generate")))
+                .hasMessageContaining("pharos cluster token");
+
         MembershipPlan configured = plan(SET.with(SettingKeys.CLUSTER_SECRET, "s"));
         assertThat(configured.secret()).contains("s");
         assertThat(configured.makesSecret()).isFalse();

@@ -9,11 +9,13 @@ import java.util.List;
  *
  * @param nodes the current members and the listed nodes, sorted by address
  * @param mistakes the problems that should be corrected before the list is used
+ * @param notes the trade-offs of the list, which need no correction
  */
-public record ListPreview(List<Node> nodes, List<Phrase> mistakes) {
+public record ListPreview(List<Node> nodes, List<Phrase> mistakes, List<Phrase> notes) {
     public ListPreview {
         nodes = List.copyOf(nodes);
         mistakes = List.copyOf(mistakes);
+        notes = List.copyOf(notes);
     }
 
     /** The effect that the new node list would have on one node. */

@@ -96,20 +96,29 @@ public interface PeerNetwork {
     boolean reaches(NodeId peer);
 
     /**
-     * Returns the number of peers that have not answered for some seconds. A peer that refuses
-     * connections is not counted, because its process has stopped.
+     * Returns the number of peers that have not answered for some seconds. A peer that {@link
+     * #isStopped has stopped} is not counted.
      */
     default int silentPeers() {
         return 0;
     }
 
     /**
-     * Returns whether the peer's port refuses connections, as it does after its process has
-     * stopped.
+     * Returns whether the peer's process has ended. That is the case if its port refuses
+     * connections. It is also the case if this node has seen the peer shut down or die, even if the
+     * peer's address has disappeared since then. Silence alone never counts.
      */
     default boolean isStopped(NodeId peer) {
         return false;
     }
+
+    /**
+     * Records that another node has had contact with the peer. A stopped peer may have restarted
+     * where this node cannot reach it.
+     *
+     * @param atMillis the time of the contact, on this node's monotonic clock
+     */
+    default void heardElsewhere(NodeId peer, long atMillis) {}
 
     /** Returns whether a majority of a cluster of the given size is silent. */
     default boolean isCutOff(int clusterSize) {

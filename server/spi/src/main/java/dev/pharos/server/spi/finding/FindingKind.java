@@ -248,10 +248,10 @@ public enum FindingKind {
     EVEN_MEMBERS(
             WARNING,
             CLUSTER,
-            "the cluster has {count} members, so it tolerates no more failures than a cluster of"
-                    + " {fewer}",
-            "use an odd number of members. Either add a node to the node list on all nodes and"
-                    + " start it, or remove a node"),
+            "the cluster has 2 members, so the failure of either member stops durable writes.\n"
+                    + "In return, every acknowledged write is on both members",
+            "to keep writing after a failure, add a node to the node list on all nodes and start"
+                    + " it. If you have two server rooms, see docs/two-rooms.md"),
     REPEATED_ELECTIONS(
             WARNING,
             CLUSTER,
@@ -484,9 +484,18 @@ public enum FindingKind {
             WARNING,
             CLUSTER,
             "pharos.cluster.secret is not set, so the peer port accepts any process as a node if"
-                    + " it connects from this machine or from an address in the node list",
-            "set the same pharos.cluster.secret on all nodes, and restart them. `pharos cluster"
-                    + " token` prints a line with a secret that you can use"),
+                    + " it connects from this machine or from an address in the node list.\n"
+                    + "Behind a sidecar proxy, every connection comes from this machine",
+            "`pharos cluster token` prints a line with a secret. On one node at a time, add that"
+                    + " line and pharos.cluster.previous-secret=none, and restart the node. Then"
+                    + " remove pharos.cluster.previous-secret in a second round of restarts"),
+    PREVIOUS_SECRET_ACCEPTED(
+            WARNING,
+            CLUSTER,
+            "{place} has pharos.cluster.previous-secret set, so it still accepts nodes that do not"
+                    + " know the current cluster secret",
+            "first restart all nodes with the new pharos.cluster.secret. Then remove"
+                    + " pharos.cluster.previous-secret, and restart the nodes one at a time"),
     LOGINS_UNDECIDED(
             INSECURE,
             OBSERVER,
