@@ -184,11 +184,11 @@ public final class ClusterCli {
         if (made) {
             format.note(
                     new Phrase(
-                            "pharos: this node has no cluster secret yet, so this is a new one. Add"
-                                    + " the printed line to conf/application.properties on every"
-                                    + " node. In a running cluster, also add"
-                                    + " pharos.cluster.previous-secret=none, and restart one node at"
-                                    + " a time"));
+                            "pharos: this node has no cluster secret yet, so this is a new one."
+                                    + " Add the printed line to conf/application.properties on"
+                                    + " every node. In a running cluster, also add"
+                                    + " pharos.cluster.previous-secret=none, and restart one"
+                                    + " node at a time"));
         }
     }
 
