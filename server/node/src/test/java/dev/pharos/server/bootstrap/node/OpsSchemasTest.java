@@ -201,6 +201,8 @@ final class OpsSchemasTest {
                                 assertThat(RpcProbe.json(client.ask(type, json)))
                                         .contains("\"resultCode\":200"));
         call("GET /clients", "");
+        // The overview is read now too, because the node drops this client, which answers no pings.
+        call("GET /overview", "");
         call("GET /config/listeners", CONFIG);
         call("GET /config/delivery", CONFIG);
         call("GET /lock/list", "");
