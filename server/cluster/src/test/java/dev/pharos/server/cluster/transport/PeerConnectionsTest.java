@@ -397,6 +397,30 @@ final class PeerConnectionsTest {
     }
 
     @Test
+    void aRestartedNodeReplacesItsSilentConnection() {
+        PeerConnections one = node("one", 1);
+        InetSocketAddress bind = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        Duration never = Duration.ofDays(1);
+        PeerConnections vanished =
+                node(
+                        new PeerSettings(
+                                bind,
+                                Phrase.of("test.port"),
+                                Optional.empty(),
+                                never,
+                                never,
+                                Optional.empty()),
+                        greeting("two", 2, Optional.empty()));
+        vanished.setTargets(List.of(at(one)));
+        awaitReached(vanished, "one");
+
+        PeerConnections restarted = node("two", 3);
+        restarted.setTargets(List.of(at(one)));
+        awaitReached(restarted, "one");
+        assertThat(vanished.reaches(id("one"))).as("the old connection is still open").isTrue();
+    }
+
+    @Test
     void closesASilentConnection() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             PeerConnections one = nodeWithShortSilence();
