@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,11 +53,7 @@ final class RecoveryTest {
                                 () -> run(newest, "doctor").text(),
                                 text -> text.contains("left-behind (" + node.address()));
             }
-            for (NodeProcess node : lost) {
-                node.kill();
-                Files.move(node.folder().resolve("data"), node.folder().resolve("old-data"));
-                node.restart();
-            }
+            lost.forEach(RecoveryTest::restartEmpty);
             lost.forEach(node -> node.curl().awaitContent("g", "later", "1"));
             await().untilAsserted(() -> newest.curl().assertInClusterOf(4));
 
@@ -76,5 +73,37 @@ final class RecoveryTest {
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(List.of("--data", node.folder().resolve("data").toString()));
         return Cli.run(all.toArray(String[]::new));
+    }
+
+    /** The remaining nodes keep the connections that they opened before they had a cluster. */
+    @Test
+    void keepsBothRemainingMembersAndAddsTheEmptiedNodes() throws IOException {
+        try (NodeCluster cluster = NodeCluster.start(Path.of("target", "recovery-emptied"), 4)) {
+            NodeProcess first = cluster.nodes().getFirst();
+            List<NodeProcess> emptied = cluster.nodes().subList(2, 4);
+            first.curl().publishUntilAccepted("g", "app", "kept");
+            emptied.forEach(NodeProcess::kill);
+            emptied.forEach(RecoveryTest::restartEmpty);
+            await().until(
+                            () -> run(first, "doctor").text(),
+                            text -> text.contains("majority-wiped"));
+
+            Cli.Result recovered = run(first, "cluster", "recover", "--yes");
+            assertThat(recovered.status()).as(recovered.text()).isZero();
+            for (NodeProcess node : cluster.nodes()) {
+                node.curl().publishUntilAccepted("g", "later", node.address());
+                node.curl().awaitContent("g", "app", "kept");
+            }
+        }
+    }
+
+    private static void restartEmpty(NodeProcess node) {
+        node.kill();
+        try {
+            Files.move(node.folder().resolve("data"), node.folder().resolve("old-data"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        node.restart();
     }
 }

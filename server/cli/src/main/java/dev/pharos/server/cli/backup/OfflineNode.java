@@ -68,13 +68,25 @@ public final class OfflineNode implements AutoCloseable {
      */
     public OfflineNode(DataFolder folder, DatabaseChoice database, ConflictPolicy policy)
             throws IOException {
+        this(folder, database, policy, false);
+    }
+
+    /** Loads the state from a copy of the Raft log, without a database. Blocks. */
+    static OfflineNode ofCopy(DataFolder folder) throws IOException {
+        return new OfflineNode(folder, Optional::empty, ConflictPolicy.STOP, true);
+    }
+
+    private OfflineNode(
+            DataFolder folder, DatabaseChoice database, ConflictPolicy policy, boolean needsCopy)
+            throws IOException {
         String id = folder.nodeId(new SecureRandom());
         Path own = folder.log();
         Path copy = folder.path().resolve("backup-copy");
         isMember = !ClusterRuntime.isStandalone(folder.clusterState(), new NodeId(id));
-        Path log = isMember ? copy.resolve(own.getFileName()) : own;
+        boolean isCopy = isMember || needsCopy;
+        Path log = isCopy ? copy.resolve(own.getFileName()) : own;
         try {
-            if (isMember) {
+            if (isCopy) {
                 FileUtils.delete(copy); // A killed command may have left its copy behind.
                 closing.push(() -> FileUtils.delete(copy));
                 OfflineLogCopy.write(own, log, id);

@@ -73,8 +73,8 @@ public final class RestoreCli implements Callable<Integer> {
         }
         try (DataFolder folder = openFolder()) {
             RestorePolicy policy = policy(folder);
+            RunningMembers.requireNone(folder);
             PreviousData previous = new PreviousData(folder, format);
-            previous.requireStoppedCluster();
             Optional<StateSnapshot> state = previous.load();
             state.ifPresent(old -> previous.compare(old, backupSummary));
             Optional<AccessView> dropped =

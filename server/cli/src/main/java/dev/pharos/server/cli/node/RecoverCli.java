@@ -42,7 +42,7 @@ final class RecoverCli implements Callable<Integer> {
                 new Phrase("kept: the data of {nodes}; the newest data is on {source}")
                         .with("nodes", Phrase.list(plan.texts("remaining")))
                         .with("source", plan.text("source", "")));
-        command.line(new Phrase("given up: the members {nodes}").with("nodes", lost));
+        command.line(new Phrase("removed: the members {nodes}").with("nodes", lost));
         command.line(loss(plan));
         if (!isConfirmed) {
             return command.negative(

@@ -228,23 +228,23 @@ final class ClusterRecovery {
         if (chosen == null) {
             return false;
         }
-        boolean isOldCluster = observation.own().cluster().equals(Optional.of(chosen.cluster));
-        if (observation.hasLeader()) {
-            // In the old cluster, a leader means that the lost members have returned in time.
-            decision.compareAndSet(chosen, null);
-            if (!isOldCluster) {
+        if (!observation.own().cluster().equals(Optional.of(chosen.cluster))) {
+            if (observation.hasLeader()) {
+                decision.compareAndSet(chosen, null);
                 led.complete(null);
             }
             return false;
         }
-        if (!isOldCluster) {
-            return false;
-        }
         if (chosen.source.equals(parts.self().id())) {
+            if (observation.hasLeader()) { // The lost members have returned just in time.
+                decision.compareAndSet(chosen, null);
+                return false;
+            }
             enter(ClusterLineage.next(chosen.cluster, runtime.random()));
             group.get().force(chosen.voters);
             return true;
         }
+        // This node can follow the source as its leader before it sees the new id.
         Optional<String> next = observation.findSuccessor().flatMap(SeedStatus::cluster);
         if (next.isPresent()) {
             enter(next.get());

@@ -5,6 +5,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.ClusterStateFile.Stage;
 import dev.pharos.server.cluster.report.ClusterFindings;
+import dev.pharos.server.cluster.report.ClusterLineage;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeReport;
 import dev.pharos.server.cluster.report.SeedStatus;
@@ -166,6 +167,16 @@ public record MembershipStatus(
         return observation.own().voters().stream()
                 .filter(voter -> !observation.reaches(voter))
                 .toList();
+    }
+
+    /** Returns whether a member still has the id that this cluster had before a recovery. */
+    boolean isLeftBehind(NodeId member) {
+        String ours = content.cluster().orElse("");
+        return observation
+                .findNode(member)
+                .flatMap(SeedStatus::clusterOfData)
+                .filter(theirs -> ClusterLineage.replaces(ours, theirs))
+                .isPresent();
     }
 
     /** Returns the remedies for those of the members that are running, but unreachable. */

@@ -85,7 +85,8 @@ record Survivor(
         }
         for (NodeId member : missing) {
             Optional<Phrase> remedy = status.specialRemedies(List.of(member));
-            if (remedy.isPresent()) {
+            // An interrupted recovery leaves a member behind, and must be repeatable without it.
+            if (remedy.isPresent() && !status.isLeftBehind(member)) {
                 return Optional.of(
                         new Objection(
                                 new Phrase(

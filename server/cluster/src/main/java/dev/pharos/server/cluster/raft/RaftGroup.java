@@ -79,8 +79,8 @@ record RaftGroup(
     }
 
     /**
-     * Starts elections without a pre-vote until there is a leader. In a pre-vote, this node could
-     * yield to another voter, which still counts the former voters and so cannot win.
+     * Repeats the election until a leader exists, and skips the pre-vote. In a pre-vote, this node
+     * could yield to another voter, which still counts the former voters and so cannot win.
      */
     private void campaignUntilLed(RaftMember member) {
         if (leaderTracker.leader().isEmpty() && member.isActive()) {

@@ -4,7 +4,10 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.spi.NodeAddress;
 import java.util.Optional;
 
-/** Asks the HTTP port of a node what the node is. The answer is used only to advise an operator. */
+/**
+ * Asks the HTTP port of a node what the node is. The answer is not authenticated, so it never
+ * changes the members.
+ */
 public interface HttpProbe {
     /** A probe that no node answers. */
     HttpProbe NONE = _ -> Optional.empty();

@@ -85,6 +85,9 @@ public record SeedResolver(
 
     /** Returns the address that a running node announces, if the node has left the given entry. */
     private Optional<NodeAddress> unlistedAddress(NodeId node, SeedStatus seed) {
+        if (seed.problem().kind() == PeerProblem.Kind.UNRESOLVED) {
+            return Optional.empty(); // The name of a restarted container resolves again soon.
+        }
         if (node.equals(self.id())) {
             return Optional.of(self.address())
                     .filter(now -> seed.isAbsent() && !now.equals(seed.seed().address()));

@@ -45,7 +45,7 @@ public record SeedStatus(
                 seed, handshake, reached, sinceMillis, problem, report, Optional.of(seen));
     }
 
-    /** Returns this status without the node that has had this entry before. */
+    /** Returns this status without the node that previously used this address. */
     SeedStatus withoutNode() {
         return new SeedStatus(
                 seed, Optional.empty(), false, sinceMillis, problem, Optional.empty(), sighting);

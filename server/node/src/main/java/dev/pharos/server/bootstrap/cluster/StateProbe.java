@@ -14,11 +14,17 @@ import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.tls.ClientTls;
 import dev.pharos.server.tls.TlsSettings;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.NoRouteToHostException;
 import java.net.Proxy;
+import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 
@@ -27,7 +33,7 @@ import javax.net.ssl.HttpsURLConnection;
  * context path.
  *
  * <p>Certificates are not verified, because they rarely contain the addresses in the node list. The
- * request contains no secret, and the answer only selects the advice for an operator.
+ * request contains no secret, and the answer only selects advice, or makes a command refuse.
  *
  * @param context the prefix of all HTTP paths
  * @param tls the TLS settings of this node's HTTP port. Its certificate is the client certificate.
@@ -45,20 +51,33 @@ public record StateProbe(String context, Optional<TlsSettings> tls) implements H
     @Override
     public Optional<Answer> ask(NodeAddress node) {
         // While TLS is being turned on or off, the nodes differ.
-        return tls.flatMap(_ -> ask("https", node)).or(() -> ask("http", node));
+        for (String scheme :
+                tls.isPresent() ? List.of("https", "http") : List.of("http", "https")) {
+            try {
+                return ask(scheme, node);
+            } catch (ConnectException
+                    | NoRouteToHostException
+                    | SocketTimeoutException
+                    | UnknownHostException
+                    | FileNotFoundException _) {
+                break; // The other scheme would fail in the same way.
+            } catch (IOException
+                    | IllegalArgumentException
+                    | InvalidJsonException
+                    | FaultException _) {
+                // The port may expect the other scheme.
+            }
+        }
+        return Optional.empty();
     }
 
-    private Optional<Answer> ask(String scheme, NodeAddress node) {
+    private Optional<Answer> ask(String scheme, NodeAddress node) throws IOException {
+        HttpURLConnection connection =
+                open(URI.create(scheme + "://" + node + context + StateEndpoints.STATE_PATH));
         try {
-            HttpURLConnection connection =
-                    open(URI.create(scheme + "://" + node + context + StateEndpoints.STATE_PATH));
-            try {
-                return read(connection);
-            } finally {
-                connection.disconnect();
-            }
-        } catch (IOException | IllegalArgumentException | InvalidJsonException | FaultException _) {
-            return Optional.empty();
+            return read(connection);
+        } finally {
+            connection.disconnect();
         }
     }
 

@@ -133,7 +133,7 @@ public enum FindingKind {
             UNREACHABLE,
             CLUSTER,
             "other nodes do not connect to {place}, so it cannot work with them:\n"
-                    + "it reaches {nodes}, but gets no connection from there on its peer port"
+                    + "it reaches {nodes}, but those nodes do not connect to its peer port"
                     + " {port}",
             "open the TCP port {port} of {place} for the other nodes: allow it in each"
                     + " firewall and network policy, and publish it if the node runs in a"
@@ -215,12 +215,13 @@ public enum FindingKind {
             BROKEN,
             CLUSTER,
             "the cluster was recovered without {place}, so that node serves no clients:\n"
-                    + "the cluster {cluster} has gone on without the member, and their data"
+                    + "the cluster {cluster} no longer includes this member, and their data"
                     + " cannot be merged",
             "stop {place}, move its data folder elsewhere, and start the node again."
                     + " The node then joins the cluster and receives the data.\n"
                     + "Keep the old folder, because it may have writes that the cluster lacks."
-                    + " docs/cluster-failures.md explains how to find them"),
+                    + " If the node has taken writes since the recovery, you may want to undo"
+                    + " the recovery instead. docs/cluster-failures.md explains both"),
     CLUSTERS_MIXED(
             "other-cluster",
             UNREACHABLE,
