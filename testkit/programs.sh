@@ -20,6 +20,8 @@ describe() {
     DEBIAN=$1 CONDA=
     case $1 in
         mariadb) PROGRAMS='mariadbd mariadb-install-db mariadb mysql' DEBIAN='mariadb-server-core mariadb-client-core' ;;
+        # Galera copies the data to a new member with scripts of the full server package.
+        galera) PROGRAMS='rsync lsof wsrep_sst_rsync' DEBIAN='galera-4 mariadb-server rsync lsof' ;;
         postgresql) PROGRAMS='initdb pg_basebackup psql' CONDA=postgresql ;;
         prometheus) PROGRAMS='prometheus promtool' ;;
         pgbouncer | slapd) PROGRAMS=$1 ;;

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 
 /**
  * Proxy between a node and its database. On request it delays or slows down the traffic, or passes
@@ -30,6 +31,7 @@ public final class DatabaseProxy implements AutoCloseable {
     private final AtomicInteger mutes = new AtomicInteger();
     private volatile Duration delay = Duration.ZERO;
     private volatile long nanosPerByte;
+    private volatile UnaryOperator<String> rewrite = UnaryOperator.identity();
 
     private DatabaseProxy(int target) throws IOException {
         this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -63,6 +65,11 @@ public final class DatabaseProxy implements AutoCloseable {
     /** Limits the speed of each connection, in each direction. */
     public void limitRate(int bytesPerSecond) {
         nanosPerByte = Duration.ofSeconds(1).toNanos() / bytesPerSecond;
+    }
+
+    /** Replaces a word in all requests with a word of the same length. */
+    public void replace(String word, String replacement) {
+        rewrite = request -> request.replace(word, replacement);
     }
 
     /** Cuts the connection after each of the next commits. */
@@ -132,7 +139,9 @@ public final class DatabaseProxy implements AutoCloseable {
                 if (isCut) {
                     client.close(); // before the answer can arrive
                 }
-                server.getOutputStream().write(buffer, 0, size);
+                String request = new String(buffer, 0, size, StandardCharsets.ISO_8859_1);
+                server.getOutputStream()
+                        .write(rewrite.apply(request).getBytes(StandardCharsets.ISO_8859_1));
                 if (isCut) {
                     server.shutdownOutput();
                     server.getInputStream().transferTo(OutputStream.nullOutputStream());

@@ -40,6 +40,9 @@ public interface DatabaseServer extends AutoCloseable {
     /** Makes the server refuse writes, or accept them again. */
     void readOnly(boolean wanted);
 
+    /** Makes a replica stop replicating, and accept writes. */
+    void promote();
+
     /** Kills the server, as {@code kill -9} does. */
     void kill();
 

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
@@ -40,10 +41,12 @@ public final class MariaDb implements DatabaseServer {
 
     private final Path folder;
     private final int port;
+    private final List<String> prefix;
     private final List<String> options;
     private Process process;
 
-    private MariaDb(Path folder, int port, List<String> options) {
+    private MariaDb(Path folder, int port, List<String> prefix, List<String> options) {
+        this.prefix = prefix;
         this.folder = folder;
         this.port = port;
         this.options = options;
@@ -60,10 +63,68 @@ public final class MariaDb implements DatabaseServer {
     public static MariaDb start(Path folder, String... options) {
         Path home = Folders.emptied(folder).toAbsolutePath();
         MariaDbData.copyTo(home.resolve("data"));
-        MariaDb server = new MariaDb(home, FreePorts.forNode(), List.of(options));
-        server.awaitReady();
+        MariaDb server =
+                launch(
+                        home,
+                        FreePorts.forNode(),
+                        List.of(),
+                        Stream.concat(Stream.of(MariaDbData.accountOption()), Stream.of(options))
+                                .toArray(String[]::new));
         server.run("CREATE DATABASE nacos CHARACTER SET utf8mb4 COLLATE utf8mb4_bin");
         return server;
+    }
+
+    /** Starts a server on existing data. {@code prefix} has the words in front of its command. */
+    static MariaDb launch(Path folder, int port, List<String> prefix, String... options) {
+        MariaDb server = new MariaDb(folder, port, prefix, List.of(options));
+        server.awaitReady();
+        return server;
+    }
+
+    /** Returns the file and the offset of the end of the binary log. */
+    public List<String> logPosition() {
+        return rows("", inOwnWords("SHOW MASTER STATUS")).getFirst();
+    }
+
+    /** Makes this server a replica, from a {@link #logPosition} of the source on. */
+    public void replicateFrom(MariaDb source, List<String> position) {
+        String change =
+                "CHANGE MASTER TO master_host = '127.0.0.1', master_port = %d,"
+                        + " master_user = '%s', master_password = '%s', master_log_file ="
+                        + " '%s', master_log_pos = %s, master_connect_retry = 1; START"
+                        + " SLAVE";
+        run(
+                inOwnWords(
+                        change.formatted(
+                                source.port, USER, PASSWORD, position.get(0), position.get(1))));
+    }
+
+    public void stopReplication() {
+        run(inOwnWords("STOP SLAVE"));
+    }
+
+    @Override
+    public void promote() {
+        run(inOwnWords("STOP SLAVE; RESET SLAVE ALL; SET GLOBAL read_only = 0"));
+    }
+
+    /** Returns a statement in the words of the server: MySQL 8.4 has renamed masters and slaves. */
+    private String inOwnWords(String statement) {
+        String version = rows("", "SELECT VERSION()").getFirst().getFirst();
+        return version.contains("MariaDB") || version.startsWith("5.") || version.startsWith("8.0")
+                ? statement
+                : statement
+                        .replace("SHOW MASTER STATUS", "SHOW BINARY LOG STATUS")
+                        .replace("CHANGE MASTER TO", "CHANGE REPLICATION SOURCE TO")
+                        .replace("master_host", "get_source_public_key = 1, source_host")
+                        .replace("master_", "source_")
+                        .replace("SLAVE", "REPLICA");
+    }
+
+    /** Shuts the server down. */
+    void stop() {
+        process.destroy();
+        process.onExit().join();
     }
 
     @Override
@@ -147,8 +208,8 @@ public final class MariaDb implements DatabaseServer {
     }
 
     private Process launch() {
-        List<String> command = new ArrayList<>(MariaDbData.server(folder.resolve("data")));
-        command.add(MariaDbData.accountOption());
+        List<String> command = new ArrayList<>(prefix);
+        command.addAll(MariaDbData.server(folder.resolve("data")));
         command.addAll(OPTIONS);
         command.add("--port=" + port);
         command.add("--socket=" + folder.resolve("socket"));
@@ -156,6 +217,7 @@ public final class MariaDb implements DatabaseServer {
         command.addAll(options);
         try {
             return new ProcessBuilder(command)
+                    .directory(folder.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(
                             ProcessBuilder.Redirect.appendTo(

@@ -170,6 +170,11 @@ public final class PostgreSql implements DatabaseServer {
     }
 
     @Override
+    public void promote() {
+        run("SELECT pg_promote()");
+    }
+
+    @Override
     public void kill() {
         freeze();
         Signals.trySend("-KILL", pids());

@@ -82,7 +82,7 @@ public final class PostgreSqlPrograms {
         }
     }
 
-    private static Path own(Path path) throws IOException {
+    static Path own(Path path) throws IOException {
         return IS_ROOT
                 ? Files.setOwner(
                         path,
@@ -92,17 +92,16 @@ public final class PostgreSqlPrograms {
                 : path;
     }
 
+    /** Returns the words in front of a command that must not run as root. */
+    static List<String> unprivileged() {
+        return IS_ROOT
+                ? List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups")
+                : List.of();
+    }
+
     /** Starts a program, and appends its output to the log. */
     static Process start(Path home, Path log, List<String> command) {
-        List<String> words =
-                new ArrayList<>(
-                        IS_ROOT
-                                ? List.of(
-                                        "setpriv",
-                                        "--reuid=nobody",
-                                        "--regid=65534",
-                                        "--clear-groups")
-                                : List.of());
+        List<String> words = new ArrayList<>(unprivileged());
         words.addAll(command);
         ProcessBuilder builder =
                 new ProcessBuilder(words)

@@ -65,6 +65,7 @@ public final class DatabaseLogs {
                 1024,
                 1 << 20,
                 StorageSettings.POLL,
+                StorageSettings.CATCH_UP_TIME,
                 false);
     }
 

@@ -9,21 +9,18 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigOutcome;
-import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.storage.DatabasePeers;
-import dev.pharos.server.storage.LocalCopy;
 import dev.pharos.server.storage.StorageSettings;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -49,41 +46,6 @@ final class DatabaseAwayTest {
     private static final Duration BUSY = Duration.ofMinutes(1);
 
     private DatabaseServer server;
-
-    /** Copy in memory instead of a file. */
-    private static final class MemoryCopy implements LocalCopy {
-        private volatile Optional<Saved> state = Optional.empty();
-
-        @Override
-        public void save(Saved snapshot) {
-            state = Optional.of(snapshot);
-        }
-
-        @Override
-        public boolean exists() {
-            return state.isPresent();
-        }
-
-        @Override
-        public Optional<Saved> load() {
-            return state;
-        }
-
-        @Override
-        public Path setAside(List<ConfigView> views) {
-            throw new AssertionError("lost: " + views);
-        }
-
-        @Override
-        public void forgetCommonAccounts() {
-            throw new AssertionError("the database has changed");
-        }
-
-        @Override
-        public String commandOptions() {
-            return "";
-        }
-    }
 
     private final DatabaseKind kind;
 
@@ -225,6 +187,7 @@ final class DatabaseAwayTest {
                         new DatabasePeers(
                                 new DirectLink().withoutHandlers(),
                                 () -> List.of(new NodeId("other")),
+                                () -> 2,
                                 _ -> 0));
     }
 
@@ -236,12 +199,13 @@ final class DatabaseAwayTest {
                 StorageNode peer = node()) {
             joinWithoutHints(cutOff);
             DirectLink link = new DirectLink();
-            peer.log().exchange(new DatabasePeers(link, List::of, _ -> 0));
+            peer.log().exchange(new DatabasePeers(link, List::of, () -> 1, _ -> 0));
             member.log()
                     .exchange(
                             new DatabasePeers(
                                     link.withoutHandlers(),
                                     () -> List.of(new NodeId("peer")),
+                                    () -> 2,
                                     _ -> FeatureLevel.CURRENT.number()));
             member.publish("a", "one");
             server.kill();
@@ -344,6 +308,7 @@ final class DatabaseAwayTest {
                         right.waitingMax(),
                         right.waitingBytesMax(),
                         StorageSettings.POLL,
+                        StorageSettings.CATCH_UP_TIME,
                         false);
         try (StorageNode node = StorageNode.start(wrong)) {
             String reason = kind.choose("Access denied for user", "password authentication failed");
@@ -374,6 +339,7 @@ final class DatabaseAwayTest {
                 direct.waitingMax(),
                 direct.waitingBytesMax(),
                 StorageSettings.POLL,
+                StorageSettings.CATCH_UP_TIME,
                 false);
     }
 

@@ -38,9 +38,11 @@ final class DatabaseHistoryStoreTest {
     }
 
     @Test
-    void triesTheNextAddress() {
+    void readsOnlyFromTheServerThatTheNodeUses() {
         String closedPort = "jdbc:mysql://127.0.0.1:" + FreePorts.forNode() + "/nacos";
         try (DatabaseHistoryStore history = withOneConnection(closedPort, server.url("nacos"))) {
+            assertRefused(history);
+            history.reconnect(1);
             assertThat(history.load(1)).isPresent();
         }
     }
@@ -91,6 +93,7 @@ final class DatabaseHistoryStoreTest {
                         usual.waitingMax(),
                         usual.waitingBytesMax(),
                         StorageSettings.POLL,
+                        StorageSettings.CATCH_UP_TIME,
                         false);
         return new DatabaseHistoryStore(settings, fault -> fault);
     }

@@ -230,16 +230,20 @@ final class DatabaseLogTest {
                         usual.waitingMax(),
                         usual.waitingBytesMax(),
                         Duration.ofHours(1),
+                        StorageSettings.CATCH_UP_TIME,
                         false);
         try (StorageNode one = node();
                 StorageNode two = StorageNode.start(rarely)) {
             DirectLink link = new DirectLink();
-            var hints = new DatabasePeers(link, () -> List.of(new NodeId("two")), _ -> 0);
+            var hints = new DatabasePeers(link, () -> List.of(new NodeId("two")), () -> 2, _ -> 0);
             two.log().exchange(hints);
             one.log()
                     .exchange(
                             new DatabasePeers(
-                                    link.withoutHandlers(), hints.others(), hints.levelOf()));
+                                    link.withoutHandlers(),
+                                    hints.others(),
+                                    hints.members(),
+                                    hints.levelOf()));
             for (String text : List.of("first", "second")) {
                 one.run(publication("a", text));
                 two.awaitText("a", text);

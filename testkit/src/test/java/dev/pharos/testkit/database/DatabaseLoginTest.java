@@ -60,6 +60,7 @@ final class DatabaseLoginTest {
                                 1,
                                 1,
                                 StorageSettings.POLL,
+                                StorageSettings.CATCH_UP_TIME,
                                 false))
                 .place();
     }

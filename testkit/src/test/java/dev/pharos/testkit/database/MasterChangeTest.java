@@ -30,44 +30,10 @@ final class MasterChangeTest {
 
     @BeforeEach
     void startServers(@TempDir Path folder) {
-        first = MariaDb.start(folder.resolve("first"), "--log-bin", "--server-id=1");
-        second = MariaDb.start(folder.resolve("second"), "--server-id=2");
-        List<String> position = first.rows("", sql("SHOW MASTER STATUS")).getFirst();
-        NacosDatabase.create(first);
-        NacosDatabase.createOperator(first);
-        second.run(
-                sql(
-                        "CHANGE MASTER TO master_host = '127.0.0.1', master_port = "
-                                + first.port()
-                                + ", master_user = '"
-                                + MariaDb.USER
-                                + "', master_password = '"
-                                + MariaDb.PASSWORD
-                                + "', master_log_file = '"
-                                + position.get(0)
-                                + "', master_log_pos = "
-                                + position.get(1)
-                                + "; START SLAVE; SET GLOBAL read_only = 1"));
-        await("replica")
-                .until(
-                        () ->
-                                second.rows(
-                                        "",
-                                        "SELECT user FROM mysql.user WHERE user =" + " 'operator'"),
-                        seen -> !seen.isEmpty());
-    }
-
-    /** Returns a statement in the words of the server: MySQL 8.4 has renamed masters and slaves. */
-    private String sql(String statement) {
-        String version = first.rows("", "SELECT VERSION()").getFirst().getFirst();
-        return version.contains("MariaDB") || version.startsWith("5.") || version.startsWith("8.0")
-                ? statement
-                : statement
-                        .replace("SHOW MASTER STATUS", "SHOW BINARY LOG STATUS")
-                        .replace("CHANGE MASTER TO", "CHANGE REPLICATION SOURCE TO")
-                        .replace("master_host", "get_source_public_key = 1, source_host")
-                        .replace("master_", "source_")
-                        .replace("SLAVE", "REPLICA");
+        ReplicatedPair pair = ReplicatedPair.start(DatabaseKind.MYSQL, folder);
+        first = (MariaDb) pair.first();
+        second = (MariaDb) pair.second();
+        second.readOnly(true);
     }
 
     @AfterEach
@@ -88,11 +54,20 @@ final class MasterChangeTest {
                 one.waitingMax(),
                 one.waitingBytesMax(),
                 StorageSettings.POLL,
+                StorageNode.CATCH_UP_TIME,
                 false);
     }
 
     private static void publish(StorageNode node, String dataId, String text) throws Exception {
         assertThat(node.run(publication(dataId, text))).isInstanceOf(ConfigOutcome.Done.class);
+    }
+
+    private static void awaitHeld(StorageNode node) {
+        await().untilAsserted(
+                        () ->
+                                assertThat(node.findings().now())
+                                        .extracting(Finding::name)
+                                        .containsExactly("database-failover-held"));
     }
 
     private void awaitCopied(String text) {
@@ -107,13 +82,15 @@ final class MasterChangeTest {
         try (StorageNode node = StorageNode.start(settings(NacosDatabase.OPERATOR))) {
             publish(node, "a", "one");
             awaitCopied("one");
-            second.run(sql("STOP SLAVE; SET GLOBAL read_only = 0"));
+            second.promote();
             first.readOnly(true); // last: at no time the node finds no master
             publish(node, "a", "two"); // is not refused
             assertThat(node.text("a")).isEqualTo("two");
             assertThat(second.rows("nacos", "SELECT content FROM config_info"))
                     .containsExactly(List.of("two"));
-            assertThat(node.findings().now()).isEmpty();
+            assertThat(node.findings().now())
+                    .extracting(Finding::name)
+                    .containsExactly("database-failed-over");
         }
     }
 
@@ -132,6 +109,7 @@ final class MasterChangeTest {
                 4096,
                 64 << 20,
                 StorageSettings.POLL,
+                StorageNode.CATCH_UP_TIME,
                 false);
     }
 
@@ -145,7 +123,7 @@ final class MasterChangeTest {
             publish(node, "a", "one");
             assertThat(history.load(1)).isPresent();
             awaitCopied("one");
-            second.run(sql("STOP SLAVE; SET GLOBAL read_only = 0"));
+            second.promote();
             proxy.switchTo(second.port());
             first.readOnly(true);
 
@@ -187,7 +165,7 @@ final class MasterChangeTest {
             awaitCopied("one");
             first.readOnly(isOldOneReadOnly);
             await().until(() -> !isOldOneReadOnly || idle.log().refusal().isPresent());
-            second.run(sql("STOP SLAVE; SET GLOBAL read_only = 0"));
+            second.promote();
             try (StorageNode other =
                     StorageNode.start(StorageNode.settings(second, NacosDatabase.OPERATOR))) {
                 publish(other, "a", "two");
@@ -205,7 +183,7 @@ final class MasterChangeTest {
         try (StorageNode node = StorageNode.start(settings(NacosDatabase.OPERATOR))) {
             publish(node, "a", "one");
             awaitCopied("one");
-            second.run(sql("STOP SLAVE"));
+            second.stopReplication();
             publish(node, "a", "two");
             publish(node, "b", "two");
             first.kill();
@@ -216,16 +194,35 @@ final class MasterChangeTest {
             assertThat(node.text("a")).isEqualTo("two");
             assertThat(node.findings().now()).isEmpty();
 
-            second.run("SET GLOBAL read_only = 0");
-            await().until(() -> node.text("a"), seen -> seen.equals("one"));
-            await().until(() -> node.view("b"), seen -> seen.isEmpty());
-            await().until(() -> node.findings().now(), seen -> !seen.isEmpty());
-            Finding finding = node.findings().now().getFirst();
-            assertThat(finding.name()).isEqualTo("changes-lost");
-            assertThat(finding.place()).isEqualTo("revisions 2 to 3");
-            assertThat(finding.cause()).doesNotContain("/g/a", "/g/b");
-            await().until(() -> node.log().refusal(), seen -> seen.isEmpty());
+            second.promote();
+            awaitHeld(node);
+            assertThat(node.text("a") + node.text("b")).isEqualTo("twotwo");
+            assertThat(node.log().recovery().writeBack()).isEqualTo(2);
+            assertThat(second.rows("nacos", "SELECT content FROM config_info"))
+                    .containsExactly(List.of("two"), List.of("two"));
             publish(node, "a", "three");
+            await().untilAsserted(
+                            () ->
+                                    assertThat(node.findings().now())
+                                            .extracting(Finding::name)
+                                            .containsExactly("database-failed-over"));
+        }
+    }
+
+    @Test
+    void operatorMayAcceptWhatThePromotedReplicaLacks() throws Exception {
+        try (StorageNode node = StorageNode.start(settings(NacosDatabase.OPERATOR))) {
+            publish(node, "a", "one");
+            awaitCopied("one");
+            second.promote();
+            publish(node, "a", "lost");
+            first.kill();
+            awaitHeld(node);
+
+            node.log().recovery().acceptLoss();
+
+            node.awaitText("a", "one");
+            assertThat(node.findings().now()).extracting(Finding::name).contains("changes-lost");
         }
     }
 
@@ -235,7 +232,7 @@ final class MasterChangeTest {
         try (StorageNode node = StorageNode.start(settings(MariaDb.USER))) {
             publish(node, "a", "one");
             awaitCopied("one");
-            String promotion = sql("STOP SLAVE; SET GLOBAL read_only = 0");
+
             first.kill();
             assertThat(node.submit(publication("a", "two")).handle((_, failure) -> failure).join())
                     .isNotNull();
@@ -244,7 +241,7 @@ final class MasterChangeTest {
                             seen -> seen.contains("--read-only"));
             assertThat(second.rows("nacos", "SELECT content FROM config_info"))
                     .containsExactly(List.of("one"));
-            second.run(promotion);
+            second.promote();
             await().until(() -> node.log().refusal(), seen -> seen.isEmpty());
             publish(node, "a", "two");
         }
@@ -255,7 +252,7 @@ final class MasterChangeTest {
         try (StorageNode node = StorageNode.start(settings(NacosDatabase.OPERATOR))) {
             publish(node, "a", "one");
             awaitCopied("one");
-            second.run(sql("STOP SLAVE"));
+            second.stopReplication();
             publish(node, "a", "lost");
             second.run("SET GLOBAL read_only = 0");
             StorageSettings alone = StorageNode.settings(second, NacosDatabase.OPERATOR);
@@ -263,9 +260,13 @@ final class MasterChangeTest {
                 publish(other, "a", "kept");
             }
             first.kill();
+
+            // The other node has made the second server the primary.
             node.awaitText("a", "kept");
-            await().until(() -> node.findings().now(), seen -> !seen.isEmpty());
-            assertThat(node.findings().now().getFirst().place()).isEqualTo("revision 2");
+            assertThat(node.findings().now())
+                    .filteredOn(one -> one.name().equals("changes-lost"))
+                    .extracting(Finding::place)
+                    .containsExactly("revision 2");
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.pharos.testkit.database;
 
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.server.storage.LocalCopy;
+import dev.pharos.server.storage.Primary;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,14 @@ public record NoLocalCopy() implements LocalCopy {
     @Override
     public Optional<Saved> load() {
         return Optional.empty();
+    }
+
+    @Override
+    public void savePrimary(Primary primary) {}
+
+    @Override
+    public Primary loadPrimary() {
+        return Primary.NONE;
     }
 
     @Override

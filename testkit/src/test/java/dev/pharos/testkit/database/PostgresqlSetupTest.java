@@ -234,7 +234,11 @@ final class PostgresqlSetupTest {
                 byUrl.awaitWritable();
                 byList.publish("a", "three");
                 byUrl.awaitText("a", "three");
-                await().untilAsserted(() -> assertThat(byList.findings().now()).isEmpty());
+                await().untilAsserted(
+                                () ->
+                                        assertThat(byList.findings().now())
+                                                .extracting(Findings.Finding::kind)
+                                                .containsExactly(FindingKind.DATABASE_FAILED_OVER));
             } finally {
                 server.restart();
             }

@@ -150,6 +150,7 @@ final class SlowWriteTest {
                         10,
                         1 << 20,
                         StorageSettings.POLL,
+                        StorageSettings.CATCH_UP_TIME,
                         false);
         try (StorageNode node = StorageNode.start(hurried);
                 Connection other = server.connect("nacos");

@@ -47,6 +47,8 @@ import java.util.stream.Stream;
 
 /** State machines and the log of a node on a database, without anything around them. */
 final class StorageNode implements AutoCloseable {
+    static final Duration CATCH_UP_TIME = Duration.ofSeconds(3);
+
     private static final Duration SOON = Duration.ofMinutes(1);
 
     private final SystemRuntime runtime =
@@ -136,6 +138,7 @@ final class StorageNode implements AutoCloseable {
                 4096,
                 64 << 20,
                 StorageSettings.POLL,
+                CATCH_UP_TIME,
                 false);
     }
 

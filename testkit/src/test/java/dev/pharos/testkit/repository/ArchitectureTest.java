@@ -73,6 +73,7 @@ final class ArchitectureTest {
     private static final String STORAGE_CONNECTION = "dev.pharos.server.storage.connection..";
     private static final String STORAGE_FACTORY = "dev.pharos.server.storage.factory..";
     private static final String STORAGE_DIALECT = "dev.pharos.server.storage.dialect..";
+    private static final String STORAGE_PRIMARY = "dev.pharos.server.storage.primary..";
     private static final String STORAGE_RECOVERY = "dev.pharos.server.storage.recovery..";
     private static final String STORAGE_TABLES = "dev.pharos.server.storage.tables..";
 
@@ -217,6 +218,7 @@ final class ArchitectureTest {
                         STORAGE_COMMANDLOG,
                         STORAGE_CONNECTION,
                         STORAGE_DIALECT,
+                        STORAGE_PRIMARY,
                         STORAGE_RECOVERY,
                         STORAGE_TABLES)
                 .check(CLASSES);
@@ -231,6 +233,7 @@ final class ArchitectureTest {
                 STORAGE_CONNECTION,
                 STORAGE_CHANGELOG,
                 STORAGE_TABLES,
+                STORAGE_PRIMARY,
                 STORAGE_RECOVERY,
                 STORAGE_COMMANDLOG,
                 STORAGE_FACTORY);

@@ -251,6 +251,7 @@ final class NewSubjectTest {
                                 1024,
                                 1 << 20,
                                 StorageSettings.POLL,
+                                StorageSettings.CATCH_UP_TIME,
                                 false));
     }
 }

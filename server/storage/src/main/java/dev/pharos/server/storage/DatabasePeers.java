@@ -5,36 +5,60 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import dev.pharos.server.spi.log.Freshness;
+import dev.pharos.server.spi.store.ClusterStore.Position;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.LongStream;
 
 /**
  * The other nodes that use the same database.
  *
  * <p>After a write, a node sends them a hint, so that they need not wait for their next poll. A
  * hint names the new revision, and may get lost. While a node cannot read the database, it asks
- * them whether they know newer changes.
+ * them whether they know newer changes. Before a node chooses a database server, it asks them which
+ * server they use.
  *
  * @param others supplies the ids of the other nodes
+ * @param members supplies the number of members, including this node and members whose id is
+ *     unknown
  * @param levelOf returns the feature level of a node, or 0 if the level is unknown
  */
 public record DatabasePeers(
-        PeerNetwork network, Supplier<List<NodeId>> others, ToIntFunction<NodeId> levelOf) {
+        PeerNetwork network,
+        Supplier<List<NodeId>> others,
+        IntSupplier members,
+        ToIntFunction<NodeId> levelOf) {
     private static final byte[] NOTHING = {};
 
     /**
-     * Starts to receive hints, and to tell other nodes the last revision that this node has
-     * applied.
+     * Every new connection to the database waits for the answers, so a frozen node must cost
+     * little.
      */
-    public void serve(Consumer<OptionalLong> onHint, LongSupplier revision) {
+    private static final Duration SERVER_QUESTION = Duration.ofMillis(700);
+
+    /**
+     * Starts to receive hints, and to answer the questions of other nodes.
+     *
+     * @param use answers {@link #askServers}
+     */
+    public void serve(
+            Consumer<OptionalLong> onHint,
+            LongSupplier revision,
+            Function<OptionalLong, ServerUse> use) {
         network.handle(
                 Topic.DATABASE_CHANGE,
                 (_, hint) -> {
@@ -48,7 +72,15 @@ public record DatabasePeers(
                 });
         network.handle(
                 Topic.DATABASE_REVISION,
-                (_, _) -> CompletableFuture.completedStage(encode(revision.getAsLong())));
+                (_, question) ->
+                        CompletableFuture.completedStage(
+                                question.length < Long.BYTES
+                                        ? encode(revision.getAsLong())
+                                        : use.apply(
+                                                        LongStream.of(decode(question))
+                                                                .filter(server -> server != 0)
+                                                                .findFirst())
+                                                .encode()));
     }
 
     public void sendHint(long revision) {
@@ -87,6 +119,55 @@ public record DatabasePeers(
         return network.request(node, Topic.DATABASE_REVISION, NOTHING, Freshness.LAG_MAX)
                 .thenAccept(answer -> revisions.accept(decode(answer)))
                 .handle((_, failure) -> failure == null);
+    }
+
+    /**
+     * Asks the other nodes about their database servers. Blocks for less than a second.
+     *
+     * @param newPrimary asks the nodes for the promise to write only to this server
+     * @param databaseId the database that nodes of older releases are assumed to use
+     */
+    public PeerAnswers askServers(OptionalLong newPrimary, long databaseId) {
+        List<NodeId> all = others.get();
+        int size = Math.max(members.getAsInt(), all.size() + 1);
+        List<NodeId> running = all.stream().filter(node -> !network.isStopped(node)).toList();
+        Map<String, ServerUse> uses = new ConcurrentHashMap<>();
+        running.stream()
+                .filter(node -> network.reaches(node) && levelOf.applyAsInt(node) > 0)
+                .map(
+                        node ->
+                                askServer(node, newPrimary, databaseId)
+                                        .thenAccept(use -> uses.put(network.nameOf(node), use))
+                                        .exceptionally(_ -> null)
+                                        .toCompletableFuture())
+                .toList()
+                .forEach(CompletableFuture::join);
+        int stopped = all.size() - running.size();
+        return new PeerAnswers(
+                uses, size - 1 - stopped - uses.size(), 2 * (uses.size() + 1) > size);
+    }
+
+    private CompletionStage<ServerUse> askServer(
+            NodeId node, OptionalLong newPrimary, long databaseId) {
+        if (levelOf.applyAsInt(node) < FeatureLevel.DATABASE_REVISIONS.number()) {
+            return CompletableFuture.completedStage(
+                    ServerUse.ofOlderRelease(Position.start(databaseId)));
+        }
+        // Release 0.6.0 ignores the question, and answers with its revision.
+        return network.request(
+                        node,
+                        Topic.DATABASE_REVISION,
+                        encode(newPrimary.orElse(0)),
+                        SERVER_QUESTION)
+                .thenApply(
+                        answer ->
+                                answer.length >= ServerUse.BYTES
+                                        ? ServerUse.decode(answer)
+                                        : ServerUse.ofOlderRelease(
+                                                new Position(
+                                                        databaseId,
+                                                        decode(answer),
+                                                        Optional.empty())));
     }
 
     private static byte[] encode(long revision) {

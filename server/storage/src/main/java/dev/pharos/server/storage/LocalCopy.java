@@ -26,6 +26,12 @@ public interface LocalCopy {
 
     boolean exists();
 
+    /** Records on the disk which server is the primary. */
+    void savePrimary(Primary primary) throws IOException;
+
+    /** Returns the primary that was saved last, or {@link Primary#NONE}. */
+    Primary loadPrimary() throws IOException;
+
     /** Returns the configurations that were saved last, or empty if none were saved. */
     Optional<Saved> load() throws IOException;
 

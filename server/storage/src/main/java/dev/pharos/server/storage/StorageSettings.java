@@ -14,6 +14,8 @@ import java.util.Map;
  * @param waitingMax the maximum number of queued commands
  * @param waitingBytesMax the maximum total size of the queued commands
  * @param poll the interval at which the node polls the database for the changes of other nodes
+ * @param catchUpTime how long a server may stay behind without progress, and how long a failover
+ *     waits before it asks for an operator
  * @param isOpenByDefault whether logins are off because {@code nacos.core.auth.enabled} is not set
  */
 public record StorageSettings(
@@ -23,8 +25,10 @@ public record StorageSettings(
         int waitingMax,
         long waitingBytesMax,
         Duration poll,
+        Duration catchUpTime,
         boolean isOpenByDefault) {
     public static final Duration POLL = Duration.ofMillis(250);
+    public static final Duration CATCH_UP_TIME = Duration.ofSeconds(30);
 
     /** The JDBC URL of a database and the account for it. */
     public record Database(String url, String user, String password) {

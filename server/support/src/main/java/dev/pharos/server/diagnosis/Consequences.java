@@ -19,7 +19,8 @@ final class Consequences {
     private static final String DISK = "disk-full|disk-failed|disk-slow";
     private static final String DATABASE_DOWN =
             "database-denied|database-unreachable|database-unusable";
-    private static final String DATABASE_HELD = "database-replaced|removals-held";
+    private static final String DATABASE_HELD =
+            "database-replaced|removals-held|database-failover-held";
 
     /** The relation that two findings need for a rule to apply. */
     private enum Tie {

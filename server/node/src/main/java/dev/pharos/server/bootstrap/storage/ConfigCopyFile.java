@@ -13,13 +13,19 @@ import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import dev.pharos.server.storage.LocalCopy;
+import dev.pharos.server.storage.Primary;
 import dev.pharos.server.text.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Scanner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Stores a local copy of the database's configurations, in the snapshot format. It also manages the
@@ -30,6 +36,8 @@ record ConfigCopyFile(Path folder) implements LocalCopy {
             // "PHAROSCF" in ASCII
             new ChecksummedFile.Kind(new Phrase("copy of configurations"), 0x504841524f534346L, 1);
     private static final String DATABASE_ID = "database-id";
+    private static final String PRIMARY = "database-primary";
+    private static final int PRIMARY_VERSION = 1;
 
     @Override
     public void save(Saved copy) throws IOException {
@@ -57,6 +65,36 @@ record ConfigCopyFile(Path folder) implements LocalCopy {
         StateSnapshot all =
                 StateSnapshotCodec.read(new ChecksummedFile(path(), KIND), Subjects.STANDARD);
         return Optional.of(new Saved(all.configs(), databaseId()));
+    }
+
+    @Override
+    public void savePrimary(Primary primary) throws IOException {
+        String text =
+                Stream.of(
+                                PRIMARY_VERSION,
+                                primary.databaseId(),
+                                primary.predecessorId(),
+                                primary.term(),
+                                primary.server(),
+                                primary.isReplica())
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(" "));
+        AtomicFile.write(folder, PRIMARY, text);
+    }
+
+    @Override
+    public Primary loadPrimary() throws IOException {
+        Optional<String> text = DataFolder.read(folder, PRIMARY);
+        if (text.isEmpty()) {
+            return Primary.NONE;
+        }
+        try (Scanner in = new Scanner(text.get()).useLocale(Locale.ROOT)) {
+            in.nextInt(); // A later version may only append fields.
+            return new Primary(
+                    in.nextLong(), in.nextLong(), in.nextLong(), in.nextLong(), in.nextBoolean());
+        } catch (NoSuchElementException e) {
+            throw new IOException(folder.resolve(PRIMARY) + " is damaged", e);
+        }
     }
 
     @Override

@@ -112,6 +112,7 @@ public record DatabaseStorage(
                         settings.of(SettingKeys.LOG_QUEUE_MAX),
                         settings.of(SettingKeys.LOG_QUEUE_SIZE_MAX),
                         StorageSettings.POLL,
+                        StorageSettings.CATCH_UP_TIME,
                         loaded.isOpenByDefault());
         try {
             for (String remark : Databases.check(storage)) {
@@ -211,6 +212,7 @@ public record DatabaseStorage(
                                 new DatabasePeers(
                                         one.network(),
                                         () -> one.view().now().otherIds(),
+                                        () -> one.view().now().nodes().size(),
                                         one.membership()::levelOf))
                 .ifPresent(configs::exchange);
         configs.reconnectOnServerChange(historyStore);

@@ -918,6 +918,25 @@ public enum FindingKind {
                     + " `pharos database write-back{options}` on the node with the highest"
                     + " revision. To use the contents of the database instead, run `pharos"
                     + " database accept-loss{options}`"),
+    FAILOVER_HELD(
+            "database-failover-held",
+            NO_WRITES,
+            OBSERVER,
+            "the nodes cannot safely fail over to the database server"
+                    + " {server}, so configurations cannot be changed:\n{reason}",
+            "if the primary or the missing nodes can return, start them. If"
+                    + " the primary is lost, make sure that it stays stopped, and run"
+                    + " `pharos database write-back{options}`.\nThe command makes"
+                    + " that server the primary, and writes the configurations that"
+                    + " it lacks. Configurations that were deleted shortly before the"
+                    + " failover may return"),
+    DATABASE_FAILED_OVER(
+            WARNING,
+            OBSERVER,
+            "the database has failed over, so the nodes now write to another server, at {server}",
+            "if the former primary returns, make it a replica of the new"
+                    + " primary. A member of a Galera cluster needs no action.\nThis"
+                    + " finding disappears after an hour"),
     CHANGES_LOST(
             LOSS,
             OBSERVER,

@@ -3,6 +3,7 @@ package dev.pharos.server.storage.changelog;
 import dev.pharos.core.config.CommitStamp;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.store.ClusterStore;
 import dev.pharos.server.storage.CommandCodec;
 import dev.pharos.server.storage.connection.ColumnZone;
 import dev.pharos.server.storage.connection.ResultRow;
@@ -88,6 +89,20 @@ public record ChangeLog(CommandCodec codec) {
      */
     public static Observed check(Session session, long revision) throws SQLException {
         return observe(session, Long.toString(revision));
+    }
+
+    /**
+     * Returns whether the log has reached the revision of a node, and has no other change in its
+     * place.
+     */
+    public static boolean contains(Session session, ClusterStore.Position position)
+            throws SQLException {
+        Position here = check(session, position.revision()).position();
+        boolean isOtherChange =
+                here.operation().isPresent()
+                        && position.operation().isPresent()
+                        && !here.operation().equals(position.operation());
+        return here.revision() >= position.revision() && !isOtherChange;
     }
 
     /** Returns the operation id of each revision in the log, starting with {@code first}. */

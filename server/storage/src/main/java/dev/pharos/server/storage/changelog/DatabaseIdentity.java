@@ -27,7 +27,7 @@ public record DatabaseIdentity(long id, OptionalLong predecessor) {
      */
     static final int ID_ROW = 4;
 
-    private static final int PREDECESSOR_ROW = 5;
+    static final int PREDECESSOR_ROW = 5;
     private static final String ROW = "pharos_state (id, script, revision) VALUES (?, 0, ?)";
 
     public static DatabaseIdentity read(Session session) throws SQLException {

@@ -2,6 +2,7 @@ package dev.pharos.server.storage.changelog;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.PhrasedException;
+import dev.pharos.server.storage.connection.NamedLock;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.Dialect;
@@ -16,7 +17,6 @@ import java.util.List;
  * first row in {@code pharos_state} has the version of the tables.
  */
 public final class OwnTables {
-    private static final String LOCK = "pharos tables";
 
     private OwnTables() {}
 
@@ -32,7 +32,8 @@ public final class OwnTables {
             return;
         }
         session.requireWritable();
-        if (!session.lock(LOCK)) {
+        NamedLock lock = new NamedLock("pharos tables");
+        if (!lock.lock(session)) {
             throw new SQLException(
                     "another node is creating or upgrading the Pharos tables in the database");
         }
@@ -42,7 +43,7 @@ public final class OwnTables {
             }
             session.commit();
         } finally {
-            session.unlock(LOCK);
+            lock.unlock(session);
         }
     }
 

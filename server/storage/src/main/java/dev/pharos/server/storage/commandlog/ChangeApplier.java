@@ -11,6 +11,7 @@ import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.LocalCopy;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.DatabaseIdentity;
+import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.ReloadRefusedException;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
@@ -52,6 +53,10 @@ public final class ChangeApplier {
     private final LostChangesReport lostChanges;
     private final ReloadGuard guard;
     private final NodeRuntime runtime;
+
+    /** Fails if the connection leads to a server whose older data must not be loaded. */
+    private final Connector.Admission beforeGoingBack;
+
     private final Semaphore room = new Semaphore(CommitHandler.APPLYING_MAX);
     private CompletableFuture<?> settled = CompletableFuture.completedFuture(null);
     private final AppliedChanges recent = new AppliedChanges();
@@ -82,7 +87,9 @@ public final class ChangeApplier {
             NodeRuntime runtime,
             DatabaseStore.Dependencies dependencies,
             ChangeLog changes,
-            ReloadGuard guard) {
+            ReloadGuard guard,
+            Connector.Admission beforeGoingBack) {
+        this.beforeGoingBack = beforeGoingBack;
         this.runtime = runtime;
         this.dependencies = dependencies;
         this.changes = changes;
@@ -319,6 +326,9 @@ public final class ChangeApplier {
                 guard.isKnown(identity.id()) && !isDecided
                         ? lost(session, served)
                         : Optional.empty();
+        if (lost.isPresent()) {
+            beforeGoingBack.check(session);
+        }
         int dropped = guard.admit(served, state, identity, lost.isPresent());
         lost.ifPresent(lostChanges::report);
         if (isDecided && dropped > 0) {
@@ -394,6 +404,17 @@ public final class ChangeApplier {
     ClusterStore.Position position() {
         ChangeLog.Position last = applied;
         return new ClusterStore.Position(guard.knownId(), last.revision(), last.operation());
+    }
+
+    /** Like {@link #position}, but describes the local copy until the database is loaded. */
+    ClusterStore.Position servedPosition() {
+        return copy.map(
+                        one ->
+                                new ClusterStore.Position(
+                                        guard.knownId(),
+                                        one.counters().revision(),
+                                        Optional.empty()))
+                .orElseGet(this::position);
     }
 
     /** Returns how many times all tables have been loaded. Thread-safe. */

@@ -87,15 +87,10 @@ final class ClusterStoreCheck {
             if (identity.id() != position.databaseId()) {
                 return identity.succeeds(position.databaseId());
             }
-            ChangeLog.Position here = ChangeLog.check(session, position.revision()).position();
-            boolean isOtherChange =
-                    here.operation().isPresent()
-                            && position.operation().isPresent()
-                            && !here.operation().equals(position.operation());
+
             // A read-only server may be a lagging replica of the right database, so it is accepted
             // even if it lacks the change. This is safe, because this node cannot write to it.
-            return (here.revision() >= position.revision() && !isOtherChange)
-                    || !session.isWritable();
+            return ChangeLog.contains(session, position) || !session.isWritable();
         } finally {
             session.rollback();
         }

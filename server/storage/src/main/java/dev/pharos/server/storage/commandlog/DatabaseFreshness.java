@@ -3,9 +3,12 @@ package dev.pharos.server.storage.commandlog;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.Freshness;
 import dev.pharos.server.storage.DatabasePeers;
+import dev.pharos.server.storage.ServerUse;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -49,14 +52,15 @@ final class DatabaseFreshness {
         return ofDatabase;
     }
 
-    void join(DatabasePeers others, Runnable onHint) {
+    void join(DatabasePeers others, Runnable onHint, Function<OptionalLong, ServerUse> use) {
         others.serve(
                 hinted -> {
                     hintsReceived.incrementAndGet();
                     notePeerRevision(hinted.orElse(Long.MAX_VALUE));
                     onHint.run();
                 },
-                revision);
+                revision,
+                use);
         peers = Optional.of(others);
     }
 

@@ -21,9 +21,11 @@ import dev.pharos.server.storage.DatabasePeers;
 import dev.pharos.server.storage.DatabaseRecovery;
 import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.StorageSettings;
+import dev.pharos.server.storage.changelog.AccountLock;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.SafeguardTable;
 import dev.pharos.server.storage.connection.Connector;
+import dev.pharos.server.storage.primary.ServerChoice;
 import dev.pharos.server.storage.recovery.DataFolderImport;
 import dev.pharos.server.storage.recovery.ReloadGuard;
 import dev.pharos.server.storage.recovery.TableRecovery;
@@ -44,8 +46,8 @@ public final class DatabaseLog implements DatabaseStore {
     private final Dependencies dependencies;
 
     /**
-     * The connector for all work outside of the worker. It uses the database address that most
-     * recently accepted a write.
+     * The connector for all work outside of the worker. It connects only to the server that the
+     * worker has chosen.
      */
     final Connector writable;
 
@@ -62,22 +64,33 @@ public final class DatabaseLog implements DatabaseStore {
     private DatabaseLog(NodeRuntime runtime, StorageSettings settings, Dependencies dependencies) {
         this.runtime = runtime;
         this.dependencies = dependencies;
-        this.writable = new Connector(settings.databases(), dependencies.cluster());
+        this.writable =
+                new Connector(
+                        settings.databases(),
+                        dependencies.cluster(),
+                        session -> choice().admit(session));
         this.changes = new ChangeLog(dependencies.codec());
         this.guard =
                 new ReloadGuard(
                         dependencies.copy(), dependencies.findings(), dependencies.replica());
-        this.applier = new ChangeApplier(runtime, dependencies, changes, guard);
+        this.applier =
+                new ChangeApplier(
+                        runtime,
+                        dependencies,
+                        changes,
+                        guard,
+                        session -> choice().requireChosen(session));
+        this.worker =
+                new DatabaseWorker(
+                        runtime, settings, dependencies, writable, changes, guard, applier);
         this.recovery =
                 new TableRecovery(
-                        new Connector(settings.databases(), dependencies.cluster()),
+                        choice(),
+                        dependencies.cluster(),
                         applier::served,
                         guard,
                         this,
                         new SafeguardTable(writable, this::refusal));
-        this.worker =
-                new DatabaseWorker(
-                        runtime, settings, dependencies, writable, changes, guard, applier);
         this.isOpenByDefault = settings.isOpenByDefault();
         this.scanner = new ExternalChangeScanner(this, dependencies);
         this.purger = new HistoryPurger(writable);
@@ -127,7 +140,7 @@ public final class DatabaseLog implements DatabaseStore {
 
     @Override
     public NacosAccounts accounts(CommonAccounts common) {
-        return new AccountTables(writable, common, guard::isHolding);
+        return new AccountTables(writable, new AccountLock(), common, guard::isHolding);
     }
 
     @Override
@@ -201,6 +214,10 @@ public final class DatabaseLog implements DatabaseStore {
         purger.close();
         worker.close();
         copy.close();
+    }
+
+    private ServerChoice choice() {
+        return worker.choice();
     }
 
     private ClusterStore.Progress progress() {

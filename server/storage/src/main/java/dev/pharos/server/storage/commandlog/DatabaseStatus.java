@@ -62,6 +62,13 @@ final class DatabaseStatus implements Session.Progress {
                             "try again in a moment. If this goes on, look for a paused node or a"
                                     + " long transaction"));
 
+    private static final Fault ROW_LOCKED =
+            new Fault.Unavailable(
+                    new Phrase("another database session has locked a row that this change needs"),
+                    new Phrase(
+                            "commit or roll back the open transaction in that session, and"
+                                    + " try again"));
+
     static final Phrase PLACE = new Phrase("database");
 
     private final NodeRuntime runtime;
@@ -243,6 +250,11 @@ final class DatabaseStatus implements Session.Progress {
         return rule.isOver(wait, obstacle.isPresent())
                 ? obstacle.or(() -> Optional.of(overloaded(wait)))
                 : Optional.empty();
+    }
+
+    /** Like {@link #refusal(WaitRule.Wait)}, for a request that waits for a locked row. */
+    Optional<Fault> refusalOfLockedRow(WaitRule.Wait wait) {
+        return Optional.of(ROW_LOCKED).filter(_ -> rule.isOver(wait, true));
     }
 
     /** Returns the error for a command that was sent, but whose caller cannot wait any longer. */

@@ -20,7 +20,6 @@ import dev.pharos.server.storage.DatabasePeers;
 import dev.pharos.server.storage.DatabaseStore.Dependencies;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.changelog.ChangeLog;
-import dev.pharos.server.storage.changelog.DatabaseIdentity;
 import dev.pharos.server.storage.changelog.OwnTables;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.ReloadRefusedException;
@@ -29,6 +28,8 @@ import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.SessionOption;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import dev.pharos.server.storage.dialect.UnsupportedDatabaseException;
+import dev.pharos.server.storage.primary.ServerChoice;
+import dev.pharos.server.storage.primary.ServerRefusedException;
 import dev.pharos.server.storage.recovery.ReloadGuard;
 import dev.pharos.server.storage.tables.Sequences;
 import java.io.IOException;
@@ -39,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -82,16 +82,18 @@ final class DatabaseWorker {
     private final NodeRuntime runtime;
     private final Dependencies dependencies;
 
-    /** Moves to the next database address after each failure. */
+    /** Has the address that {@link #choice} has chosen. */
     private final Connector connector;
 
-    /** The connector of the other threads, which follows each address that accepts a write. */
+    private final ServerChoice choice;
+
+    /** The connector of the other threads, which follows the chosen address. */
     private final Connector writable;
 
     private final DatabaseStatus status;
     private final FindingWatch findingWatch;
     private final SubmissionQueue queue;
-    private final ReloadGuard guard;
+
     private final ClusterStoreCheck storeCheck;
     private final TableCheck tables;
     private final NewConnectionCheck newConnections;
@@ -116,6 +118,9 @@ final class DatabaseWorker {
     /** Whether a write has succeeded on the current connection. */
     private boolean hasWritten;
 
+    /** The number of loads at which the server was confirmed last. */
+    private int confirmedLoads;
+
     /**
      * Whether the database server accepted a write on the current connection, and has become
      * read-only since then. This happens in a failover.
@@ -138,7 +143,7 @@ final class DatabaseWorker {
         this.runtime = runtime;
         this.dependencies = dependencies;
         this.writable = writable;
-        this.guard = guard;
+
         this.applier = applier;
         this.connector = new Connector(settings.databases());
         this.rule = new WaitRule(runtime, settings.writeTimeout());
@@ -147,10 +152,23 @@ final class DatabaseWorker {
         this.queue = new SubmissionQueue(settings.waitingMax(), settings.waitingBytesMax());
         this.storeCheck = new ClusterStoreCheck(runtime, dependencies.cluster(), guard);
         this.tables = new TableCheck(applier, guard, settings.isOpenByDefault());
+        this.choice =
+                new ServerChoice(
+                        runtime,
+                        settings,
+                        dependencies,
+                        connector,
+                        applier::servedPosition,
+                        status::hasFailed);
         this.newConnections =
-                new NewConnectionCheck(runtime, connector, () -> status.refusal().isEmpty());
+                new NewConnectionCheck(
+                        runtime,
+                        connector,
+                        () -> status.refusal().isEmpty(),
+                        choice::haveOthersMoved);
         this.freshness = new DatabaseFreshness(runtime, () -> applier.position().revision());
-        this.writer = new GroupWriter(applier, changes, status, this::readWhileLocked);
+        this.writer =
+                new GroupWriter(runtime, queue, applier, changes, status, this::readWhileLocked);
         this.settings = settings;
         this.findingWatch =
                 FindingWatch.start(
@@ -186,6 +204,10 @@ final class DatabaseWorker {
         }
     }
 
+    ServerChoice choice() {
+        return choice;
+    }
+
     DatabaseStatus status() {
         return status;
     }
@@ -196,7 +218,8 @@ final class DatabaseWorker {
     }
 
     void exchange(DatabasePeers with) {
-        freshness.join(with, signal::release);
+        freshness.join(with, signal::release, choice::answer);
+        choice.join(with);
     }
 
     Freshness freshness() {
@@ -205,8 +228,7 @@ final class DatabaseWorker {
 
     CompletableFuture<ConfigOutcome> submit(ConfigCommand command, Deadline deadline) {
         CompletableFuture<ConfigOutcome> reply = new CompletableFuture<>();
-        Submission one =
-                new Submission(command, UUID.randomUUID(), reply, rule.begin(deadline), false);
+        Submission one = new Submission(command, reply, rule.begin(deadline));
         Optional<Fault> refusal =
                 closing.isDone() ? Optional.of(STOPPING) : status.refusal(one.waiting());
         if (refusal.isPresent()) {
@@ -257,14 +279,14 @@ final class DatabaseWorker {
     }
 
     private void expire(Function<WaitRule.Wait, Optional<Fault>> refusal) {
-        queue.expire(refusal);
+        queue.expire(refusal, status::refusalOfLockedRow);
         barriers.expire(refusal);
         writer.expire(refusal);
     }
 
     private void run() {
         Map<String, Exception> reasons = new TreeMap<>(); // The last failure of each address.
-        int failures = 0; // The number of failures in a row.
+
         applier.readCopy(dependencies.copy());
         while (!closing.isDone() && !dependencies.cluster().canDecide()) {
             pause(WaitRule.CHECK);
@@ -273,10 +295,10 @@ final class DatabaseWorker {
             long pausedBefore = pausedNanos();
             hasWritten = false;
             status.asks();
-            try (Session session = connector.open(status)) {
+            try (Session session = choice.connect(status, !applier.isLoaded(), reasons)) {
+                writable.use(connector.index());
                 open(session);
                 reasons.clear();
-                failures = 0;
 
                 serve(session);
                 if (!closing.isDone()) {
@@ -284,7 +306,9 @@ final class DatabaseWorker {
                     continue;
                 }
                 // The node is stopping. Write the commands that are still in the queue.
-                write(session, nextGroup());
+                if (choice.mayWrite()) {
+                    write(session, nextGroup());
+                }
             } catch (UnsupportedDatabaseException e) {
                 Phrase reason =
                         new Phrase("the database {place} cannot be used: {reason}")
@@ -295,11 +319,7 @@ final class DatabaseWorker {
                 }
                 reasons.put(connector.place(), e);
             } catch (SQLException e) {
-                if (SqlErrors.isOfConnection(e) && isInconclusive(pausedBefore)) {
-                    // Try the same address again, unless it has been silent.
-                    if (status.refusal().isPresent()) {
-                        connector.next();
-                    }
+                if (needsReconnect(e) && isInconclusive(pausedBefore)) {
                     continue;
                 }
                 noteHalfMade(e);
@@ -317,11 +337,10 @@ final class DatabaseWorker {
                 }
             } finally {
                 newConnections.disconnected();
+                choice.disconnected();
             }
-            connector.next();
-            failures++;
-            if (failures < connector.size() && !closing.isDone()) {
-                continue; // The next address may be the new master.
+            if (hasWritten && connector.hasOthers() && !closing.isDone()) {
+                continue; // Another address may be the new master.
             }
             // Skip the error handling after a normal shutdown, in which no connection failed.
             if (!reasons.isEmpty()) {
@@ -342,6 +361,12 @@ final class DatabaseWorker {
     private boolean isInconclusive(long pausedBefore) {
         return (hasWritten && isOlderThan(RETRY))
                 || pausedNanos() - pausedBefore >= RETRY.toNanos();
+    }
+
+    private static boolean needsReconnect(SQLException e) {
+        return SqlErrors.isOfConnection(e)
+                || SqlErrors.INDEX_GONE.match(e)
+                || e instanceof ServerRefusedException;
     }
 
     private long pausedNanos() {
@@ -394,13 +419,7 @@ final class DatabaseWorker {
         OwnTables.create(session, columns);
         ChangeLog.endHangingWriter(session);
         session.commit();
-        if ((connector.hasOthers() && applier.isLoaded()) || isBehind(session)) {
-            // Makes sure that this server accepts writes before loading from it. A read-only
-            // replica may lag behind, and its old data must not replace the configurations in
-            // memory.
-            ChangeLog.probe(session);
-            session.rollback();
-        }
+
         applier.open(session, columns);
         // Apply the changes that were made while the tables were loading, so that this node does
         // not answer "not found" for a new configuration.
@@ -419,11 +438,6 @@ final class DatabaseWorker {
         endRead(read);
         connectionListeners.forEach(listener -> listener.accept(connector.index()));
         opened.complete(null);
-    }
-
-    /** Returns whether the database is missing changes that this node already serves. */
-    private boolean isBehind(Session session) throws SQLException {
-        return ChangeLog.end(session).revision() < applier.served().counters().revision();
     }
 
     /**
@@ -454,7 +468,7 @@ final class DatabaseWorker {
         // Discards the wake-up signals for work that is already done. They would only cause
         // needless queries.
         signal.drainPermits();
-        boolean hasWrites = !queue.isEmpty() && !status.hasFailed();
+        boolean hasWrites = queue.hasDue(runtime.nanos()) && !status.hasFailed();
         if (!hasWrites && !barriers.hasNew() && !freshness.isHinted() && !closing.isDone()) {
             pause(settings.poll());
         }
@@ -482,7 +496,12 @@ final class DatabaseWorker {
      * succeeded.
      */
     private List<Submission> nextGroup() {
-        return status.hasFailed() ? List.of() : queue.take();
+        return status.hasFailed() || !isConfirmed() ? List.of() : queue.take(runtime.nanos());
+    }
+
+    /** Returns whether the server was confirmed as the primary after the last reload. */
+    private boolean isConfirmed() {
+        return choice.mayWrite() && confirmedLoads == applier.loads();
     }
 
     /** Keeps this node current while its write waits for the lock of another session. */
@@ -519,13 +538,12 @@ final class DatabaseWorker {
             if (!group.isEmpty()) {
                 writer.write(session, group);
                 freshness.announceWrite();
-            } else if (!hasWritten || status.isStale()) {
+            } else if (!hasWritten || status.isStale() || !isConfirmed()) {
                 ChangeLog.repeatWhileLocked(
                         session, () -> ChangeLog.probe(session), () -> readWhileLocked(session));
                 session.rollback();
-                if (guard.knownId() == DatabaseIdentity.NONE) {
-                    DatabaseIdentity.assign(session);
-                    applier.follow(session);
+                if (!isConfirmed()) {
+                    confirm(session);
                 }
                 if (status.hasFailed()) {
                     // The probe inserts no row, so it succeeds without these privileges.
@@ -535,10 +553,10 @@ final class DatabaseWorker {
                 return;
             }
             hasWritten = true;
-            writable.follow(connector);
+
             status.works(connector.place());
         } catch (SQLException e) {
-            if (SqlErrors.isOfConnection(e) || e instanceof ReloadRefusedException) {
+            if (needsReconnect(e) || e instanceof ReloadRefusedException) {
                 throw e;
             }
             session.rollback();
@@ -557,6 +575,12 @@ final class DatabaseWorker {
             Fault fault = status.fails(SqlErrors.findingOf(e), takesNoWrites(connector.place(), e));
             writer.refuse(fault);
         }
+    }
+
+    private void confirm(Session session) throws SQLException {
+        choice.confirm(session);
+        confirmedLoads = applier.loads();
+        applier.follow(session); // Learns the id of a new database.
     }
 
     private void noteHalfMade(SQLException e) {

@@ -6,6 +6,7 @@ import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.store.ConfigReplica;
 import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.changelog.ChangeLog;
+import dev.pharos.server.storage.connection.NamedLock;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.SessionOption;
@@ -31,7 +32,8 @@ import org.slf4j.LoggerFactory;
  * modifies the changed rows.
  *
  * <p>With MySQL, a database lock ensures that only one node scans. With PostgreSQL, every node
- * scans, because the lock ends with its transaction. The methods block the caller.
+ * scans, because the lock ends with its transaction. Every node also scans if the server refuses
+ * the lock. The methods block the caller.
  */
 final class ExternalChangeScanner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
@@ -59,7 +61,7 @@ final class ExternalChangeScanner implements AutoCloseable {
      */
     private static final long LENGTHS_MAX = 64 << 20;
 
-    private static final String LOCK = "pharos scan";
+    private final NamedLock lock = new NamedLock("pharos scan");
 
     private final DatabaseLog log;
     private final ConfigReplica replica;
@@ -142,7 +144,7 @@ final class ExternalChangeScanner implements AutoCloseable {
         Session next = log.writable.open();
         session = Optional.of(next);
         next.set(SessionOption.ALLOW_IDLING);
-        boolean isFirst = next.tryLock(LOCK);
+        boolean isFirst = lock.tryLock(next);
         next.rollback();
         if (!isFirst) {
             end();

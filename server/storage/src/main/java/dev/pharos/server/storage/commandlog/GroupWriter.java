@@ -8,6 +8,7 @@ import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.WaitRule;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.WrittenChange;
@@ -16,13 +17,16 @@ import dev.pharos.server.storage.dialect.SqlErrors;
 import dev.pharos.server.storage.tables.FormalTable;
 import dev.pharos.server.storage.tables.Tables;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
@@ -39,6 +43,11 @@ final class GroupWriter {
                     new Phrase("the connection to the database broke twice before the commit"),
                     new Phrase("see the log of the database, and try again"));
 
+    /** The shortest pause before a command tries a locked row again. */
+    private static final Duration ROW_PAUSE = Duration.ofMillis(100);
+
+    private final NodeRuntime runtime;
+    private final SubmissionQueue queue;
     private final ChangeApplier applier;
     private final ChangeLog changes;
     private final DatabaseStatus status;
@@ -83,7 +92,14 @@ final class GroupWriter {
     }
 
     GroupWriter(
-            ChangeApplier applier, ChangeLog changes, DatabaseStatus status, LockWait whileLocked) {
+            NodeRuntime runtime,
+            SubmissionQueue queue,
+            ChangeApplier applier,
+            ChangeLog changes,
+            DatabaseStatus status,
+            LockWait whileLocked) {
+        this.runtime = runtime;
+        this.queue = queue;
         this.whileLocked = whileLocked;
         this.applier = applier;
         this.changes = changes;
@@ -193,8 +209,17 @@ final class GroupWriter {
         }
         for (int attempt = 1; ; attempt++) {
             try {
+                AtomicBoolean hasMetLock = new AtomicBoolean(group.getFirst().isAlone());
                 ChangeLog.repeatWhileLocked(
-                        session, () -> transact(session, group), () -> whileLocked.run(session));
+                        session,
+                        () -> {
+                            if (hasMetLock.getAndSet(true)) {
+                                transactUnlessRowIsLocked(session, group);
+                            } else {
+                                transact(session, group);
+                            }
+                        },
+                        () -> whileLocked.run(session));
                 return;
             } catch (SQLException e) {
                 if (SqlErrors.DUPLICATE.match(e) && attempt == 1) {
@@ -222,6 +247,36 @@ final class GroupWriter {
         }
     }
 
+    /**
+     * Takes the locks that all commands need before the locks of single rows, to tell the two kinds
+     * apart. A locked row sends the commands back to the queue. They are then written one by one,
+     * so that only the command with that row waits.
+     */
+    private void transactUnlessRowIsLocked(Session session, List<Submission> group)
+            throws SQLException {
+        Tables.awaitSharedLocks(session);
+        status.rests();
+        long sinceNanos = runtime.nanos();
+        try {
+            transact(session, group);
+        } catch (SQLException e) {
+            if (!SqlErrors.LOCK_TIMEOUT.match(e)) {
+                throw e;
+            }
+            session.rollback();
+            status.begins();
+            // Pauses for at least as long as the attempt has blocked the other writers.
+            long nextNanos = runtime.nanos() + (runtime.nanos() - sinceNanos) + ROW_PAUSE.toNanos();
+            putBack(group, group.size() == 1 ? OptionalLong.of(nextNanos) : OptionalLong.empty());
+            applier.follow(session); // Every write also serves as a barrier.
+        }
+    }
+
+    private synchronized void putBack(List<Submission> group, OptionalLong retryNanos) {
+        taken = taken.stream().filter(one -> !group.contains(one)).toList();
+        queue.putBack(group.stream().map(one -> one.alone(retryNanos)).toList());
+    }
+
     private static Fault ofRow(Submission one, SQLException e) {
         return new Fault.FailedPrecondition(
                 Phrase.inContext("stored change", "change"),
@@ -241,7 +296,7 @@ final class GroupWriter {
                 }
             }
         }
-        Tables.Transaction transaction = applier.tables().begin(session, keys);
+        Tables.Transaction transaction = applier.tables().beginImpatiently(session, keys);
         ChangeLog.Head head = transaction.head();
         applier.catchUp(session, head.revision());
         if (!keys.isEmpty() && transaction.rows().isEmpty()) {

@@ -6,6 +6,7 @@ import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.storage.connection.Connector;
+import dev.pharos.server.storage.connection.Server;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.SQLException;
@@ -34,6 +35,7 @@ final class NewConnectionCheck implements AutoCloseable {
     private final NodeRuntime runtime;
     private final BooleanSupplier isWorking;
     private final Connector connector;
+    private final BooleanSupplier haveOthersMoved;
 
     /**
      * The database server that {@link DatabaseWorker} is connected to. Its name and read-only state
@@ -46,21 +48,18 @@ final class NewConnectionCheck implements AutoCloseable {
     private volatile Optional<Finding> refusal = Optional.empty();
     private final RepeatingTimer timer = new RepeatingTimer();
 
-    private record Server(String name, boolean isWritable) {
-        static Server of(Session session) throws SQLException {
-            return session.query(
-                            session.dialect().describeServer(),
-                            row -> new Server(row.text(1), row.number(2) != 0))
-                    .getFirst();
-        }
-    }
-
     /**
      * Creates a watch for the database address of this connector.
      *
      * @param isWorking tells whether the open connection of {@link DatabaseWorker} works
+     * @param haveOthersMoved tells whether the other nodes use another server
      */
-    NewConnectionCheck(NodeRuntime runtime, Connector connector, BooleanSupplier isWorking) {
+    NewConnectionCheck(
+            NodeRuntime runtime,
+            Connector connector,
+            BooleanSupplier isWorking,
+            BooleanSupplier haveOthersMoved) {
+        this.haveOthersMoved = haveOthersMoved;
         this.isWorking = isWorking;
         this.runtime = runtime;
         this.connector = connector;
@@ -97,6 +96,9 @@ final class NewConnectionCheck implements AutoCloseable {
     }
 
     private void check(Server before) {
+        if (haveOthersMoved.getAsBoolean() && connected.equals(Optional.of(before))) {
+            hasSwitched = true;
+        }
         try (Session session = connector.open()) {
             Server now = Server.of(session);
             if (now.isWritable() && !now.equals(before)) {

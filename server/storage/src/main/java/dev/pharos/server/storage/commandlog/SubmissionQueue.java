@@ -46,8 +46,24 @@ final class SubmissionQueue {
         one.refuse(new Fault.Busy(new Phrase("log"), max));
     }
 
-    synchronized boolean isEmpty() {
-        return waiting.isEmpty();
+    /** Returns whether {@link #take} would return a command. */
+    synchronized boolean hasDue(long nowNanos) {
+        Set<Object> held = new HashSet<>();
+        return waiting.stream().anyMatch(one -> !isHeldBack(one, nowNanos, held));
+    }
+
+    /**
+     * Returns whether a command waits for a locked row, or behind such a command. Adds its targets
+     * to {@code held} in that case.
+     */
+    private static boolean isHeldBack(Submission one, long nowNanos, Set<Object> held) {
+        boolean isHeld =
+                !one.isDue(nowNanos)
+                        || (!held.isEmpty() && one.targets().stream().anyMatch(held::contains));
+        if (isHeld) {
+            held.addAll(one.orderedTargets());
+        }
+        return isHeld;
     }
 
     /** Puts commands back at the front of the queue, after {@link #take} has removed them. */
@@ -60,22 +76,31 @@ final class SubmissionQueue {
 
     /**
      * Takes the commands for one transaction from the queue. No two of these commands change the
-     * same object.
+     * same object. Commands that wait for a locked row stay in the queue.
      *
      * <p>Drops each command that has already been answered with an error. Its caller was told that
      * nothing changed, so the command must never be written.
      */
-    synchronized List<Submission> take() {
+    synchronized List<Submission> take(long nowNanos) {
         List<Submission> group = new ArrayList<>();
         Set<Object> targets = new HashSet<>();
+        Set<Object> held = new HashSet<>();
         long size = 0;
-        while (!waiting.isEmpty() && group.size() < GROUP_MAX && size < GROUP_BYTES_MAX) {
-            Submission one = waiting.getFirst();
+        for (var all = waiting.iterator();
+                all.hasNext() && group.size() < GROUP_MAX && size < GROUP_BYTES_MAX; ) {
+            Submission one = all.next();
             boolean isWanted = !one.reply().isDone();
-            if (isWanted && one.targets().stream().anyMatch(targets::contains)) {
+            if (isWanted && isHeldBack(one, nowNanos, held)) {
+                continue;
+            }
+            if (isWanted
+                    && !group.isEmpty()
+                    && (one.isAlone()
+                            || group.getFirst().isAlone()
+                            || one.targets().stream().anyMatch(targets::contains))) {
                 break;
             }
-            waiting.removeFirst();
+            all.remove();
             long its = one.command().bytes();
             bytes -= its;
             if (isWanted) {
@@ -87,17 +112,31 @@ final class SubmissionQueue {
         return group;
     }
 
-    /** Refuses the commands for which {@code refusal} returns a fault. */
-    void expire(Function<WaitRule.Wait, Optional<Fault>> refusal) {
+    /**
+     * Refuses the commands for which {@code refusal} returns a fault.
+     *
+     * @param ofLockedRow is also asked about the commands that wait for a locked row
+     */
+    void expire(
+            Function<WaitRule.Wait, Optional<Fault>> refusal,
+            Function<WaitRule.Wait, Optional<Fault>> ofLockedRow) {
+        Set<Object> locked = new HashSet<>();
         List<Runnable> answers = new ArrayList<>();
         synchronized (this) {
             for (var all = waiting.iterator(); all.hasNext(); ) {
                 Submission one = all.next();
                 Optional<Fault> fault = refusal.apply(one.waiting());
-                if (fault.isPresent()) {
+                if (one.retryNanos().isPresent()
+                        || (!locked.isEmpty()
+                                && one.targets().stream().anyMatch(locked::contains))) {
+                    locked.addAll(one.retryNanos().isPresent() ? one.orderedTargets() : List.of());
+                    fault = fault.or(() -> ofLockedRow.apply(one.waiting()));
+                }
+                Optional<Fault> answer = fault;
+                if (answer.isPresent()) {
                     all.remove();
                     bytes -= one.command().bytes();
-                    answers.add(() -> one.refuse(fault.get()));
+                    answers.add(() -> one.refuse(answer.get()));
                 }
             }
         }

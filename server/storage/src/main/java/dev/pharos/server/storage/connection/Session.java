@@ -62,6 +62,9 @@ public final class Session implements AutoCloseable {
 
     private long packetMax;
 
+    /** Whether the current transaction fails at once on a locked row. */
+    private boolean isImpatient;
+
     /** Learns when the session waits for the database. All other time is spent on this node. */
     public interface Progress {
         Progress NONE = new Progress() {};
@@ -93,7 +96,9 @@ public final class Session implements AutoCloseable {
         void accept(ResultRow row) throws SQLException;
     }
 
-    /** A query with its parameters and the consumer of its rows. */
+    /**
+     * A query with its parameters and the consumer of its rows. It may be a statement without rows.
+     */
     public record Query(String sql, List<Object> values, RowConsumer consumer) {}
 
     public Session(Connection connection, DatabaseAddress address, Progress progress) {
@@ -218,7 +223,7 @@ public final class Session implements AutoCloseable {
                         execute(sql, Arrays.asList(values), Math.min(FIRST_ROWS, rowsMax));
                 ResultSet found = statement.getResultSet()) {
             ResultRow row = new ResultRow(found);
-            while (next(found)) {
+            while (found != null && next(found)) {
                 consumer.accept(row);
                 found.setFetchSize(Math.clamp(FETCH_BYTES / (row.longest() + 1), 1, rowsMax));
             }
@@ -247,7 +252,7 @@ public final class Session implements AutoCloseable {
         try (PreparedStatement statement = execute(together, values, 0)) {
             for (Query query : queries) {
                 try (ResultSet found = statement.getResultSet()) {
-                    while (found.next()) {
+                    while (found != null && found.next()) {
                         query.consumer().accept(new ResultRow(found));
                     }
                 }
@@ -306,17 +311,45 @@ public final class Session implements AutoCloseable {
     public void commit() throws SQLException {
         progress.sends(Duration.ZERO);
         connection.commit();
+        resumeWaiting();
         transactionEnded();
     }
 
     public void rollback() throws SQLException {
         progress.sends(Duration.ZERO);
         connection.rollback();
+        resumeWaiting();
         transactionEnded();
+    }
+
+    /**
+     * Returns a statement after which the transaction fails on a locked row instead of waiting. The
+     * caller must run it.
+     */
+    public Query stopWaitingForRows() {
+        isImpatient = true;
+        return new Query(dialect.stopWaitingForRows(), List.of(), _ -> {});
+    }
+
+    /** Returns the clause with which a query locks its rows. */
+    public String forUpdate() {
+        return " FOR UPDATE" + (isImpatient ? dialect.noWait() : "");
+    }
+
+    /** Returns the statement that must run at the end of this transaction, if there is one. */
+    Optional<String> epilogue() {
+        return dialect.resumeWaitingForRows().filter(_ -> isImpatient);
+    }
+
+    private void resumeWaiting() throws SQLException {
+        if (epilogue().isPresent()) {
+            update(epilogue().get());
+        }
     }
 
     /** Prepares the next transaction. */
     void transactionEnded() {
+        isImpatient = false;
         pending.clear();
         pending.addAll(preamble);
         progress.answered();
@@ -423,32 +456,9 @@ public final class Session implements AutoCloseable {
         pending.addAll(dialect.beforeRowLock(table));
     }
 
-    /**
-     * Begins a new transaction with a named lock, which is held at least until the transaction
-     * ends. Returns false if another session holds the lock.
-     */
-    public boolean tryLock(String name) throws SQLException {
-        return takeLock(dialect.tryLock(), name);
-    }
-
-    /** Like {@link #tryLock}, but waits some seconds for the lock. */
-    public boolean lock(String name) throws SQLException {
-        return takeLock(dialect.lock(), name);
-    }
-
-    private boolean takeLock(String sql, String name) throws SQLException {
-        rollback();
+    /** Like {@link #prepareRowLock}, for a {@link NamedLock}. */
+    void prepareNamedLock() {
         pending.addAll(dialect.beforeNamedLock());
-        return number(sql, name) == 1;
-    }
-
-    /** Rolls back the current transaction, and releases a lock that {@link #lock} has taken. */
-    public void unlock(String name) throws SQLException {
-        rollback();
-        Optional<String> sql = dialect.unlock();
-        if (sql.isPresent()) {
-            number(sql.get(), name);
-        }
     }
 
     /** Returns false if the server is set to read-only. */

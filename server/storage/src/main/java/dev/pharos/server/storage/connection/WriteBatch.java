@@ -131,6 +131,7 @@ public final class WriteBatch {
     public void commit(Session session) throws SQLException {
         List<GivenIds> given = new ArrayList<>();
         List<Statement> all = all(session.packetMax() / PACKET_PART, given);
+        session.epilogue().ifPresent(sql -> all.add(new Statement(sql, List.of())));
         if (!given.isEmpty()) {
             StringJoiner select = new StringJoiner(", ", "SELECT ", "");
             given.forEach(one -> select.add(dialect.savedIds(one.variable())));

@@ -86,6 +86,7 @@ public enum Dialect {
             case WAIT_FOR_TABLES -> "SET SESSION lock_wait_timeout = 600";
             case READ_COMMITTED -> "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED";
             case READ_ONLY -> "SET SESSION TRANSACTION READ ONLY";
+            case CURRENT_READS -> "SET SESSION wsrep_sync_wait = 1";
         };
     }
 
@@ -101,6 +102,7 @@ public enum Dialect {
             case WAIT_FOR_TABLES -> List.of("SET LOCAL lock_timeout = '600s'");
             case READ_COMMITTED -> List.of("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
             case READ_ONLY -> List.of("SET TRANSACTION READ ONLY");
+            case CURRENT_READS -> List.of();
         };
     }
 
@@ -125,6 +127,41 @@ public enum Dialect {
                 // A query takes its snapshot before it waits for a row. LOCK TABLE takes no
                 // snapshot, and this mode does not block readers.
                 : List.of("LOCK TABLE " + table + " IN EXCLUSIVE MODE");
+    }
+
+    /**
+     * Returns the statement after which a transaction hardly waits for locked rows. MySQL still
+     * waits for a second, unless a query has {@link #noWait}.
+     */
+    public String stopWaitingForRows() {
+        return this == MYSQL
+                ? "SET SESSION innodb_lock_wait_timeout = 0"
+                : "SET LOCAL lock_timeout = '10ms'";
+    }
+
+    /**
+     * Returns the statement that undoes {@link #stopWaitingForRows}, unless the end of the
+     * transaction does that.
+     */
+    public Optional<String> resumeWaitingForRows() {
+        return this == MYSQL
+                ? Optional.of("SET SESSION innodb_lock_wait_timeout = 2")
+                : Optional.empty();
+    }
+
+    /**
+     * Returns the suffix of FOR UPDATE that MySQL 8 needs in addition to {@link
+     * #stopWaitingForRows}.
+     */
+    public String noWait() {
+        return this == MYSQL ? " /*!80001 NOWAIT */" : "";
+    }
+
+    /** Returns a statement that waits until no lock on the whole table prevents writes. */
+    public String awaitTable(String table) {
+        return this == MYSQL
+                ? "SELECT 1 FROM " + table + " LIMIT 0 FOR UPDATE"
+                : "LOCK TABLE " + table + " IN ROW EXCLUSIVE MODE";
     }
 
     /** Like {@link #beforeRowLock}, for a named lock. */
@@ -211,6 +248,44 @@ public enum Dialect {
                 : "SELECT pg_postmaster_start_time()::text, " + isWritable();
     }
 
+    /**
+     * Returns queries for the name of the group whose members all have the same data. The name is
+     * in the second column. A server outside of such a group returns no name.
+     */
+    public List<String> groupNames() {
+        return this == MYSQL
+                ? List.of(
+                        "SHOW GLOBAL STATUS LIKE 'wsrep_cluster_state_uuid'",
+                        "SHOW GLOBAL VARIABLES LIKE 'group_replication_group_name'")
+                : List.of();
+    }
+
+    /**
+     * Returns queries for a name of the server that a restart does not change, with the best query
+     * first. The name is in the second column. Not every server can answer each query.
+     */
+    public List<String> serverNames() {
+        return this == MYSQL
+                ? List.of(
+                        "SHOW GLOBAL VARIABLES LIKE 'server_uuid'",
+                        "SELECT 1, CONCAT_WS(' ', @@server_id, @@hostname, @@port)")
+                // A standby has the identifier of its primary, but each promotion begins a new
+                // timeline.
+                : List.of(
+                        "SELECT 1, system_identifier || ' ' ||"
+                                + " left(pg_walfile_name(pg_current_wal_lsn()), 8) || ' ' ||"
+                                + " current_setting('port') FROM pg_control_system() WHERE NOT"
+                                + " pg_is_in_recovery()",
+                        "SELECT 1, current_setting('port')");
+    }
+
+    /** Returns a query that finds a row if the server needs {@link SessionOption#CURRENT_READS}. */
+    public Optional<String> findGalera() {
+        return this == MYSQL
+                ? Optional.of("SHOW VARIABLES WHERE Variable_name = 'wsrep_on' AND Value = 'ON'")
+                : Optional.empty();
+    }
+
     /** Returns a query for the version of the server. */
     public String version() {
         return this == MYSQL
@@ -246,6 +321,20 @@ public enum Dialect {
                 ? "SELECT table_name, column_name, character_maximum_length, data_type, 1 FROM"
                         + " information_schema.columns WHERE table_schema = DATABASE()"
                 : catalog;
+    }
+
+    /**
+     * Returns a query for each table that has a unique key with this first column, and for the hint
+     * that selects the key. Returns empty if a query locks only the rows that it finds.
+     */
+    public Optional<String> indexHints(String column) {
+        String sql =
+                "SELECT table_name, CONCAT(' FORCE INDEX (`',"
+                        + " REPLACE(index_name, '`', '``'), '`)') FROM"
+                        + " information_schema.statistics WHERE table_schema = DATABASE()"
+                        + " AND non_unique = 0 AND seq_in_index = 1 AND column_name ="
+                        + " '%s'";
+        return this == MYSQL ? Optional.of(sql.formatted(column)) : Optional.empty();
     }
 
     /** Returns a query that finds a row if the table exists. */

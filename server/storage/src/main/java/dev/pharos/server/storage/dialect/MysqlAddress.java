@@ -54,7 +54,7 @@ final class MysqlAddress {
                 List.of(),
                 url.zone(),
                 url.ignored(),
-                () -> Connections.open(url.url(), this::connectInAnyMode));
+                () -> connectInAnyMode(url.url()));
     }
 
     private Connection connectInAnyMode(String target) throws SQLException {

@@ -93,9 +93,7 @@ final class PostgresqlAddress {
             }
         }
         DEFAULTS.forEach(properties::putIfAbsent);
-        if (url.contains(",")) {
-            properties.putIfAbsent("targetServerType", "preferPrimary");
-        }
+
         // The driver would send currentSchema as a startup parameter, which PgBouncer refuses.
         // So each transaction sets the schema.
         this.selectSchema = searchPath(Objects.toString(properties.remove("currentSchema"), ""));
@@ -160,8 +158,7 @@ final class PostgresqlAddress {
     }
 
     private Connection connect() throws SQLException {
-        Connection connection =
-                Connections.open(url, one -> DriverManager.getConnection(one, properties));
+        Connection connection = DriverManager.getConnection(url, properties);
         try (Statement statement = connection.createStatement();
                 ResultSet row =
                         statement.executeQuery(

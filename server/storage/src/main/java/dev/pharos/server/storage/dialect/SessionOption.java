@@ -6,6 +6,11 @@ public enum SessionOption {
     REPEATABLE_READ,
     /** Each query sees the newest committed data. */
     READ_COMMITTED,
+
+    /**
+     * Each transaction first waits until the Galera member has applied the commits of all members.
+     */
+    CURRENT_READS,
     /**
      * The session waits 2 s for a lock, and may be idle for 5 s. So a hanging node cannot hold its
      * locks for long. MySQL also gets its strict mode, in the same statement.

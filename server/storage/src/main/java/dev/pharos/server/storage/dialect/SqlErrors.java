@@ -44,8 +44,10 @@ public final class SqlErrors {
     public static final Codes CONFLICT =
             new Codes(Set.of(1213, 1020, 3101), Set.of("40001", "40P01"));
 
-    /** A statement has waited too long for the lock of another transaction. */
-    public static final Codes LOCK_TIMEOUT = new Codes(Set.of(1205), Set.of("55P03"));
+    /**
+     * A statement has waited too long for the lock of another transaction, or was told not to wait.
+     */
+    public static final Codes LOCK_TIMEOUT = new Codes(Set.of(1205, 3572), Set.of("55P03"));
 
     /**
      * PostgreSQL has refused a duplicate key. A second attempt can succeed if a sequence was
@@ -59,6 +61,14 @@ public final class SqlErrors {
     /** The server is read-only, for example because it is a replica. */
     public static final Codes READ_ONLY =
             new Codes(Set.of(OPTION_PREVENTS, 1792, 1836, 3100), Set.of("25006"));
+
+    /**
+     * A MySQL server does not offer a function. Percona XtraDB Cluster uses 1105, and MariaDB 1235.
+     */
+    public static final Codes UNSUPPORTED = new Codes(Set.of(1105, 1235, 1305), Set.of());
+
+    /** A hint names an index that somebody has dropped or renamed. */
+    public static final Codes INDEX_GONE = new Codes(Set.of(1176), Set.of());
 
     /** The account lacks a privilege. */
     public static final Codes DENIED = new Codes(Set.of(1044, 1142, 1227, 1370), Set.of("42501"));
@@ -175,6 +185,14 @@ public final class SqlErrors {
         return Collections.min(
                 failures,
                 Comparator.comparingInt(one -> MOST_USEFUL_FIRST.indexOf(findingOf(one))));
+    }
+
+    /**
+     * Returns whether the server never answers this query, because of its version or the account's
+     * privileges.
+     */
+    public static boolean isRefusedQuery(SQLException e) {
+        return Set.of("42", "0A", "55", "XX").contains(stateClass(e)) && !LOCK_TIMEOUT.match(e);
     }
 
     /** Returns whether the connection is lost. */

@@ -10,6 +10,7 @@ import dev.pharos.server.storage.commandlog.DatabaseLog;
 import dev.pharos.server.storage.connection.PoolSettings;
 import dev.pharos.server.storage.dialect.DatabaseAddress;
 import dev.pharos.server.storage.dialect.InvalidUrlException;
+import dev.pharos.server.storage.dialect.ServerUrls;
 import dev.pharos.server.storage.tables.DatabaseHistoryStore;
 import dev.pharos.server.storage.tables.DatabaseInspector;
 import java.io.IOException;
@@ -63,7 +64,7 @@ public final class Databases {
             }
         }
         Stream<String> parameters =
-                settings.databases().stream()
+                ServerUrls.split(settings.databases()).stream()
                         .flatMap(database -> DatabaseAddress.of(database).ignored().stream())
                         .distinct()
                         .map(name -> "the parameter " + name + " of the database URL");

@@ -6,6 +6,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.PhrasedException;
+import dev.pharos.server.spi.store.ClusterStore;
 import dev.pharos.server.spi.store.SafeguardStore;
 import dev.pharos.server.storage.DatabaseRecovery;
 import dev.pharos.server.storage.DatabaseStore;
@@ -18,6 +19,8 @@ import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.SessionOption;
 import dev.pharos.server.storage.dialect.SqlErrors;
+import dev.pharos.server.storage.primary.ServerChoice;
+import dev.pharos.server.storage.primary.ServerChoice.Decision;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -33,7 +36,8 @@ import org.slf4j.LoggerFactory;
  * writes either everything or nothing. Thread-safe. The methods block the caller.
  */
 public record TableRecovery(
-        Connector connector,
+        ServerChoice choice,
+        ClusterStore cluster,
         Supplier<ConfigState.Snapshot> served,
         ReloadGuard guard,
         DatabaseStore log,
@@ -75,7 +79,7 @@ public record TableRecovery(
     }
 
     private synchronized int decide(Rewrite rewrite) {
-        if (!guard.isHolding()) {
+        if (!guard.isHolding() && !choice.isHolding()) {
             Phrase inSync =
                     new Phrase(
                             "this node is in sync with the database, so there is nothing to"
@@ -84,7 +88,8 @@ public record TableRecovery(
             throw FaultException.failedPrecondition(
                     new Phrase("database"), new Phrase("recovery"), reason);
         }
-        try (Session session = openWritable()) {
+        try (Decision decision = openWritable()) {
+            Session session = decision.session();
             TableColumns columns = TableColumns.read(session);
             columns.requireComplete();
             OwnTables.create(session, columns);
@@ -92,11 +97,11 @@ public record TableRecovery(
             session.commit();
             TableRewriter rewriter = new TableRewriter(session);
             int count = rewrite.write(rewriter);
-            rewriter.commit(guard.knownId());
+            rewriter.commit(guard.knownId(), decision.primary());
             awaitFollowed();
             return count;
         } catch (SQLException e) {
-            throw connector.unavailable(
+            throw choice.unavailable(
                     e,
                     new Phrase(
                             "this node still serves its local copy; fix the error, and repeat the"
@@ -114,9 +119,9 @@ public record TableRecovery(
             RestorePolicy policy,
             Phrase remedy)
             throws IOException {
-        try (Session session = openWritable()) {
+        try (Decision decision = openWritable()) {
+            Session session = decision.session();
             ChangeLog.rememberTakeOver(session);
-
             TableRewriter rewriter = new TableRewriter(session);
             StateDifference difference = rewriter.compare(backup, true);
             boolean isEmpty =
@@ -133,12 +138,12 @@ public record TableRecovery(
                                                 + " database {place} differs from the backup in"
                                                 + " {count} configurations or namespaces (expected:"
                                                 + " {remedy})")
-                                .with("place", connector.place())
+                                .with("place", choice.place())
                                 .with("count", differing)
                                 .with("remedy", remedy));
             }
             int count = rewriter.write(difference, bodies);
-            rewriter.commit(DatabaseIdentity.read(session).id());
+            rewriter.commit(DatabaseIdentity.read(session).id(), decision.primary());
             LOG.warn(
                     "the backup was restored into the database; the versions that it overwrote are"
                             + " in the configuration history: changes={}",
@@ -150,7 +155,7 @@ public record TableRecovery(
                                     "the restored backup must be written into the database before"
                                             + " the node can start, but {place} reports an error:"
                                             + " {reason}")
-                            .with("place", connector.place())
+                            .with("place", choice.place())
                             .with("reason", SqlErrors.phrase(e)),
                     e);
         }
@@ -158,10 +163,13 @@ public record TableRecovery(
 
     @Override
     public synchronized boolean keep() {
-        try (Session session = openWritable()) {
+        try (Decision decision = openWritable()) {
+            if (decision.primary().isPresent()) {
+                return false; // Keeping the data is no reason to fail over.
+            }
             // Mark the import from data folders as done. Otherwise a node that joins later would
             // import the backup's configurations into the database.
-            ChangeLog.rememberTakeOver(session);
+            ChangeLog.rememberTakeOver(decision.session());
             return true;
         } catch (SQLException _) {
             // DatabaseWorker already reports why the database is unavailable.
@@ -169,17 +177,11 @@ public record TableRecovery(
         }
     }
 
-    private Session openWritable() throws SQLException {
-        for (int tried = 1; ; tried++) {
-            try {
-                return connector.open().closeOnFailure(TableRecovery::prepare);
-            } catch (SQLException e) {
-                if (tried >= connector.size()) {
-                    throw e;
-                }
-                connector.next();
-            }
-        }
+    private Decision openWritable() throws SQLException {
+        Connector.requireClusterStore(cluster);
+        Decision decision = choice.openForOperator();
+        decision.session().closeOnFailure(TableRecovery::prepare);
+        return decision;
     }
 
     private static Session prepare(Session session) throws SQLException {

@@ -7,8 +7,10 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.server.storage.Primary;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.DatabaseIdentity;
+import dev.pharos.server.storage.changelog.PrimaryRows;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.connection.WriteBatch;
@@ -116,8 +118,9 @@ final class TableRewriter {
      * @param knownId the id of the database that the nodes have used so far. The rewritten database
      *     is marked as its replacement, so that the nodes accept it even if data is missing.
      */
-    void commit(long knownId) throws SQLException {
+    void commit(long knownId, Optional<Primary> primary) throws SQLException {
         WriteBatch batch = new WriteBatch(session.dialect());
+        primary.ifPresent(one -> PrimaryRows.write(batch, one));
         DatabaseIdentity.read(session).succeed(batch, knownId);
         ChangeLog.advance(batch, head.revision() + 1);
         batch.commit(session);

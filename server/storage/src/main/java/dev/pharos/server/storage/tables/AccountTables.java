@@ -15,6 +15,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.store.NacosAccounts;
 import dev.pharos.server.storage.CommonAccounts;
+import dev.pharos.server.storage.changelog.AccountLock;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
@@ -37,9 +38,9 @@ import java.util.function.BooleanSupplier;
  *
  * @param isHeld supplies whether the node currently refuses to use the database
  */
-public record AccountTables(Connector connector, CommonAccounts file, BooleanSupplier isHeld)
+public record AccountTables(
+        Connector connector, AccountLock lock, CommonAccounts file, BooleanSupplier isHeld)
         implements NacosAccounts {
-    private static final String LOCK = "pharos accounts";
 
     @Override
     public AccessView common() throws IOException {
@@ -66,7 +67,7 @@ public record AccountTables(Connector connector, CommonAccounts file, BooleanSup
         }
         try {
             Session session = connector.open();
-            if (session.closeOnFailure(AccountTables::lock)) {
+            if (session.closeOnFailure(this::tryLock)) {
                 return Optional.of(new OpenTables(session));
             }
             session.close();
@@ -76,11 +77,11 @@ public record AccountTables(Connector connector, CommonAccounts file, BooleanSup
         }
     }
 
-    private static boolean lock(Session session) throws SQLException {
+    private boolean tryLock(Session session) throws SQLException {
         // Extends the idle timeout. The session stays open and idle while the caller writes to the
         // Raft log, which may be slow.
         session.set(SessionOption.ALLOW_IDLING);
-        return session.tryLock(LOCK);
+        return lock.tryLock(session);
     }
 
     private IOException failure(SQLException e) {
@@ -92,8 +93,8 @@ public record AccountTables(Connector connector, CommonAccounts file, BooleanSup
     }
 
     /**
-     * An open session that has locked the account tables. PostgreSQL holds the lock until the
-     * commit, and MySQL holds it until the session is closed.
+     * An open session that has locked the account tables. It holds the lock at least until the
+     * commit.
      */
     private final class OpenTables implements Exchange {
         private final Session session;

@@ -32,7 +32,7 @@ record CapacityTables(TableColumns columns) {
     SortedMap<Capacity.Scope, Capacity> lock(Session session, Capacity.Scope scope)
             throws SQLException {
         SortedMap<Capacity.Scope, Capacity> found = new TreeMap<>();
-        String where = " WHERE " + column(scope.kind()) + " = ? FOR UPDATE";
+        String where = " WHERE " + column(scope.kind()) + " = ?" + session.forUpdate();
         session.each(
                 select(scope.kind()) + where,
                 row -> found.put(new Capacity.Scope(scope.kind(), row.text(1)), read(row)),

@@ -61,7 +61,7 @@ public record ContentTable(String name, String dataKey) {
         String marks = String.join(", ", Collections.nCopies(dataIds.size(), "?"));
         select(
                 session,
-                "data_id IN (" + marks + ") FOR UPDATE",
+                "data_id IN (" + marks + ")" + session.forUpdate(),
                 (row, key, content) ->
                         replacements
                                 .find(key, content.md5())

@@ -12,6 +12,7 @@ import dev.pharos.server.storage.connection.PoolSettings;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.DatabaseAddress;
+import dev.pharos.server.storage.dialect.ServerUrls;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.net.SocketTimeoutException;
 import java.sql.Connection;
@@ -34,6 +35,7 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
     private static final int POOL_TIMEOUTS_MAX = 10;
 
     private final StorageSettings settings;
+    private final List<StorageSettings.Database> databases;
     private final List<DatabaseAddress> addresses;
     private final UnaryOperator<Fault> named;
     private final Map<Integer, HikariDataSource> pools = new ConcurrentHashMap<>();
@@ -47,7 +49,8 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
      */
     public DatabaseHistoryStore(StorageSettings settings, UnaryOperator<Fault> named) {
         this.named = named;
-        this.addresses = settings.databases().stream().map(DatabaseAddress::of).toList();
+        this.databases = ServerUrls.split(settings.databases());
+        this.addresses = databases.stream().map(DatabaseAddress::of).toList();
         this.settings = settings;
     }
 
@@ -73,7 +76,9 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
     }
 
     private <T> T read(Session.Task<T> query) {
-        try (Connection connection = connect()) {
+        // Uses only the node's server. Another server can have other versions under the same
+        // numbers.
+        try (Connection connection = borrow(pool(current))) {
             // Do not close this Session, because that would abort the pooled connection.
             Session session =
                     new Session(connection, addresses.get(current), Session.Progress.NONE);
@@ -88,22 +93,6 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
             Phrase remedy =
                     new Phrase("former versions are stored only in the database; try again later");
             throw new FaultException(named.apply(new Fault.Unavailable(cause, remedy)));
-        }
-    }
-
-    /** Tries all addresses in turn, starting with the address that worked last. */
-    private Connection connect() throws SQLException {
-        int count = settings.databases().size();
-        for (int tried = 1; ; tried++) {
-            int address = current;
-            try {
-                return borrow(pool(address));
-            } catch (SQLException e) {
-                current = (address + 1) % count;
-                if (tried >= count) {
-                    throw e;
-                }
-            }
         }
     }
 
@@ -150,9 +139,7 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
     private synchronized HikariDataSource pool(int address) {
         return pools.computeIfAbsent(
                 address,
-                _ ->
-                        new HikariDataSource(
-                                PoolSettings.of(settings, settings.databases().get(address))));
+                _ -> new HikariDataSource(PoolSettings.of(settings, databases.get(address))));
     }
 
     private synchronized HistoryTable table(Session session) throws SQLException {

@@ -67,7 +67,7 @@ public record DatabaseInspector(Session session, TableColumns columns, Nacos33Ta
                 return new DatabaseInspector(session, columns, newest).report(connector.place());
             } catch (SQLException e) {
                 places.put(e, connector.place());
-                connector.next();
+                connector.use((connector.index() + 1) % connector.size());
             }
         }
         SQLException failure = SqlErrors.mostUseful(places.keySet());

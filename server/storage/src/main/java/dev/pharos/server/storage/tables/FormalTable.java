@@ -57,6 +57,7 @@ public final class FormalTable {
     private final TableColumns columns;
     private final ColumnZone zone;
     private final PublicTenant tenants;
+    private final String indexHint;
     private final String select;
 
     /**
@@ -82,7 +83,8 @@ public final class FormalTable {
      */
     record Summary(Stored stored, String md5, long length) {}
 
-    FormalTable(TableColumns columns, PublicTenant tenants) {
+    FormalTable(TableColumns columns, PublicTenant tenants, String indexHint) {
+        this.indexHint = indexHint;
         this.columns = columns;
         this.zone = columns.configZone();
         this.tenants = tenants;
@@ -162,14 +164,16 @@ public final class FormalTable {
      * @param found the map that receives the rows of each configuration. The row that is served
      *     comes first.
      */
-    List<Session.Query> lock(Set<ConfigKey> keys, Map<ConfigKey, List<Stored>> found) {
+    List<Session.Query> lock(
+            String forUpdate, Set<ConfigKey> keys, Map<ConfigKey, List<Stored>> found) {
         return keys.stream()
                 .gather(Gatherers.windowFixed(LOCKED_AT_ONCE))
-                .flatMap(part -> lockPart(new HashSet<>(part), found).stream())
+                .flatMap(part -> lockPart(forUpdate, new HashSet<>(part), found).stream())
                 .toList();
     }
 
-    private List<Session.Query> lockPart(Set<ConfigKey> keys, Map<ConfigKey, List<Stored>> found) {
+    private List<Session.Query> lockPart(
+            String forUpdate, Set<ConfigKey> keys, Map<ConfigKey, List<Stored>> found) {
         // Builds one SQL condition for all data IDs with the same namespace and group. The database
         // evaluates that faster than one condition for each configuration.
         Map<List<Object>, List<ConfigKey>> groups = new HashMap<>();
@@ -207,7 +211,8 @@ public final class FormalTable {
         return List.of(
                 new Session.Query(
                         SELECT_LABELS + LABELS + ofLabels, values, row -> addLabel(labels, row)),
-                new Session.Query(select + NAME + conditions + " FOR UPDATE", values, collect));
+                new Session.Query(
+                        select + NAME + indexHint + conditions + forUpdate, values, collect));
     }
 
     private Stored read(ResultRow row, Map<Long, List<String>> labels) throws SQLException {

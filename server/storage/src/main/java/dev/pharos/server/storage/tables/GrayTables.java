@@ -26,7 +26,7 @@ import java.util.Optional;
  * {@code config_info_beta} and {@code config_info_tag} if they exist. So this class writes to all
  * of these tables, and also reads gray releases that exist only in an older table.
  */
-record GrayTables(TableColumns columns, PublicTenant tenants) {
+record GrayTables(TableColumns columns, PublicTenant tenants, IndexHints hints) {
     static final String GRAY = "config_info_gray";
     static final String BETA = "config_info_beta";
     static final String TAG = "config_info_tag";
@@ -51,7 +51,13 @@ record GrayTables(TableColumns columns, PublicTenant tenants) {
                 " WHERE data_id = ? AND group_id = ? AND "
                         + PublicTenant.condition(key.namespace().isPublic());
         // The query can find other names too, because MySQL may ignore case.
-        return read(session, where, " FOR UPDATE", key.dataId(), key.group(), key.namespace().id())
+        return read(
+                        session,
+                        where,
+                        session.forUpdate(),
+                        key.dataId(),
+                        key.group(),
+                        key.namespace().id())
                 .getOrDefault(key, List.of());
     }
 
@@ -76,6 +82,7 @@ record GrayTables(TableColumns columns, PublicTenant tenants) {
                                 + rule
                                 + " FROM "
                                 + columns.readable(table)
+                                + (where.isEmpty() ? "" : hints.of(table))
                                 + where
                                 + ORDER
                                 + end,
@@ -163,7 +170,7 @@ record GrayTables(TableColumns columns, PublicTenant tenants) {
         return List.of(GRAY, old).stream().filter(columns::has).toList();
     }
 
-    private static List<Long> ids(
+    private List<Long> ids(
             Session session, String table, ConfigKey key, String tenant, GrayRelease.Rule rule)
             throws SQLException {
         String name =
@@ -185,7 +192,7 @@ record GrayTables(TableColumns columns, PublicTenant tenants) {
                         + name
                         + " = ?";
         session.each(
-                select + where + " FOR UPDATE",
+                select + hints.of(table) + where + session.forUpdate(),
                 row -> {
                     List<String> found =
                             List.of(row.text(2), row.text(3), row.text(4), row.text(5));

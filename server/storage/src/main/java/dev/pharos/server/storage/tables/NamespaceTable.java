@@ -65,7 +65,7 @@ final class NamespaceTable {
 
     /** Returns the row of a namespace, and locks it. */
     List<NamespaceDefinition> lock(Session session, Namespace namespace) throws SQLException {
-        String sql = select + " WHERE kp = ? AND tenant_id = ? FOR UPDATE";
+        String sql = select + " WHERE kp = ? AND tenant_id = ?" + session.forUpdate();
         return session.query(sql, this::read, KIND, namespace.id()).stream()
                 .filter(one -> one.namespace().equals(namespace))
                 .toList();

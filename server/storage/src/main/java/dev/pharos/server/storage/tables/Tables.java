@@ -45,6 +45,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,10 +68,10 @@ public final class Tables {
     private final List<ContentTable> contents;
     private boolean areSequencesChecked;
 
-    private Tables(TableColumns columns, PublicTenant tenants) {
+    private Tables(TableColumns columns, PublicTenant tenants, IndexHints hints) {
         this.tenants = tenants;
-        this.formal = new FormalTable(columns, tenants);
-        this.gray = new GrayTables(columns, tenants);
+        this.formal = new FormalTable(columns, tenants, hints.of(FormalTable.NAME));
+        this.gray = new GrayTables(columns, tenants, hints);
         this.history = new HistoryTable(columns);
         this.namespaces = new NamespaceTable(columns);
         this.contents = ContentTable.ofCurrent(columns);
@@ -85,7 +86,7 @@ public final class Tables {
             String query = "SELECT id FROM " + table + " WHERE tenant_id = 'public' LIMIT 1";
             hasNamedPublic = hasNamedPublic || (columns.has(table) && session.hasRows(query));
         }
-        return new Tables(columns, new PublicTenant(hasNamedPublic));
+        return new Tables(columns, new PublicTenant(hasNamedPublic), IndexHints.read(session));
     }
 
     public static boolean isEmpty(Session session, String table) throws SQLException {
@@ -162,9 +163,42 @@ public final class Tables {
 
     /** Begins a transaction, and locks the change log and the rows of these configurations. */
     public Transaction begin(Session session, Set<ConfigKey> keys) throws SQLException {
+        return begin(session, keys, List.of());
+    }
+
+    /**
+     * Like {@link #begin}, but the transaction waits only for the change log. It fails on any other
+     * locked row, because all nodes would wait with it.
+     */
+    public Transaction beginImpatiently(Session session, Set<ConfigKey> keys) throws SQLException {
+        return begin(session, keys, List.of(session.stopWaitingForRows()));
+    }
+
+    /**
+     * Locks the change log, and waits for the tables that every publication needs. After that, only
+     * single rows can block the transaction.
+     */
+    public static void awaitSharedLocks(Session session) throws SQLException {
+        ChangeLog.lock(
+                session,
+                Stream.of(FormalTable.NAME, "his_config_info", "pharos_change")
+                        .map(
+                                table ->
+                                        new Session.Query(
+                                                session.dialect().awaitTable(table),
+                                                List.of(),
+                                                _ -> {}))
+                        .toList());
+    }
+
+    private Transaction begin(Session session, Set<ConfigKey> keys, List<Session.Query> first)
+            throws SQLException {
         Map<ConfigKey, List<FormalTable.Stored>> rows = new HashMap<>();
-        ChangeLog.Head head =
-                ChangeLog.lock(session, keys.isEmpty() ? List.of() : formal.lock(keys, rows));
+        List<Session.Query> queries = new ArrayList<>(first);
+        if (!keys.isEmpty()) {
+            queries.addAll(formal.lock(session.forUpdate(), keys, rows));
+        }
+        ChangeLog.Head head = ChangeLog.lock(session, queries);
         if (!areSequencesChecked) {
             Sequences.advance(session);
             areSequencesChecked = true;

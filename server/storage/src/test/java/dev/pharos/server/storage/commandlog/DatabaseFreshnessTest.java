@@ -35,8 +35,14 @@ final class DatabaseFreshnessTest {
     void readOnce() {
         freshness.join(
                 new DatabasePeers(
-                        new Network(), () -> List.of(B, C), _ -> FeatureLevel.CURRENT.number()),
-                () -> {});
+                        new Network(),
+                        () -> List.of(B, C),
+                        () -> 3,
+                        _ -> FeatureLevel.CURRENT.number()),
+                () -> {},
+                _ -> {
+                    throw new AssertionError("no node asks");
+                });
         freshness.endRead(freshness.beginRead(), true, CompletableFuture.completedStage(null));
         assertThat(freshness.isCurrent()).isTrue();
     }

@@ -34,6 +34,7 @@ final class PoolSettingsTest {
                         1,
                         1,
                         StorageSettings.POLL,
+                        StorageSettings.CATCH_UP_TIME,
                         false);
 
         HikariConfig config = PoolSettings.of(settings, database);
@@ -57,6 +58,7 @@ final class PoolSettingsTest {
                         1,
                         1,
                         StorageSettings.POLL,
+                        StorageSettings.CATCH_UP_TIME,
                         false);
         assertThatThrownBy(() -> Databases.check(settings)).hasMessageStartingWith("db.url.1: ");
     }
