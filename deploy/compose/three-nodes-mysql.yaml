@@ -58,7 +58,7 @@ services:
       - data3:/home/nacos/data
 
   mysql:
-    image: mysql:9.6
+    image: mysql:8.4
     environment:
       MYSQL_DATABASE: nacos
       MYSQL_USER: nacos
