@@ -23,8 +23,22 @@ public record Primary(
         return term > 0 && server == name;
     }
 
-    /** Returns the record with the higher term. This record wins if the terms are equal. */
+    /**
+     * Returns whether an operator has decided that this record's database replaces the other
+     * database.
+     */
+    public boolean succeeds(Primary other) {
+        return databaseId != other.databaseId && continues(other.databaseId);
+    }
+
+    /**
+     * Returns the record of the succeeding database, or else the record with the higher term. A new
+     * database may count its terms from the beginning. This record wins if the terms are equal.
+     */
     public Primary orNewer(Primary other) {
-        return other.term > term ? other : this;
+        if (term > 0 && succeeds(other)) {
+            return this;
+        }
+        return other.term > term || (other.term > 0 && other.succeeds(this)) ? other : this;
     }
 }

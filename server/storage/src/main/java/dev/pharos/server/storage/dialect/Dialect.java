@@ -333,8 +333,10 @@ public enum Dialect {
                         + " REPLACE(index_name, '`', '``'), '`)') FROM"
                         + " information_schema.statistics WHERE table_schema = DATABASE()"
                         + " AND non_unique = 0 AND seq_in_index = 1 AND column_name ="
-                        + " '%s'";
-        return this == MYSQL ? Optional.of(sql.formatted(column)) : Optional.empty();
+                        + " '"
+                        + column
+                        + "'";
+        return this == MYSQL ? Optional.of(sql) : Optional.empty();
     }
 
     /** Returns a query that finds a row if the table exists. */

@@ -224,7 +224,10 @@ record FailoverRule(
     }
 
     private static boolean isBehind(ServerState server, Primary newest) {
-        return server.lacksChanges() || server.recorded().term() < newest.term();
+        // An operator has declared a successor, which need not know the primaries of the old
+        // database.
+        boolean isSuccessor = server.recorded().succeeds(newest);
+        return server.lacksChanges() || (!isSuccessor && server.recorded().term() < newest.term());
     }
 
     /** Asks for an operator only after a while, because the primary may just be restarting. */
