@@ -89,14 +89,14 @@ public final class MariaDb implements DatabaseServer {
     /** Makes this server a replica, from a {@link #logPosition} of the source on. */
     public void replicateFrom(MariaDb source, List<String> position) {
         String change =
-                "CHANGE MASTER TO master_host = '127.0.0.1', master_port = %d,"
-                        + " master_user = '%s', master_password = '%s', master_log_file ="
-                        + " '%s', master_log_pos = %s, master_connect_retry = 1; START"
-                        + " SLAVE";
-        run(
-                inOwnWords(
-                        change.formatted(
-                                source.port, USER, PASSWORD, position.get(0), position.get(1))));
+"""
+CHANGE MASTER TO master_host = '127.0.0.1', master_port = %d,
+  master_user = '%s', master_password = '%s', master_connect_retry = 1,
+  master_log_file = '%s', master_log_pos = %s;
+START SLAVE
+"""
+                        .formatted(source.port, USER, PASSWORD, position.get(0), position.get(1));
+        run(inOwnWords(change));
     }
 
     public void stopReplication() {

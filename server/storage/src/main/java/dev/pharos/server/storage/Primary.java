@@ -39,6 +39,7 @@ public record Primary(
         if (term > 0 && succeeds(other)) {
             return this;
         }
-        return other.term > term || (other.term > 0 && other.succeeds(this)) ? other : this;
+        boolean isOlder = other.term > term || (other.term > 0 && other.succeeds(this));
+        return isOlder ? other : this;
     }
 }

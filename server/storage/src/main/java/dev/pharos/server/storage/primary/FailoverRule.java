@@ -47,8 +47,8 @@ record FailoverRule(
                 peers.all().stream().map(ServerUse::primary).filter(this::isOfCluster);
         Stream<Primary> ofServers =
                 servers.stream().filter(this::hasOwnDatabase).map(ServerState::recorded);
-        Primary own =
-                databaseId != DatabaseIdentity.NONE || isOfCluster(known) ? known : Primary.NONE;
+        boolean isKnownValid = databaseId != DatabaseIdentity.NONE || isOfCluster(known);
+        Primary own = isKnownValid ? known : Primary.NONE;
         return Stream.concat(ofPeers, ofServers).reduce(own, Primary::orNewer);
     }
 

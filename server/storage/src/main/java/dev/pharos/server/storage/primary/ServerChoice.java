@@ -322,7 +322,7 @@ public final class ServerChoice {
     private boolean isReplica(Primary recorded, ServerState server) {
         boolean isCertain =
                 haveAllAnswered() && !isConfirmed && server.replication() != Replication.UNKNOWN;
-        return isCertain || !server.isNamedBy(recorded)
+        return (isCertain || !server.isNamedBy(recorded))
                 ? server.replication() == Replication.RUNNING
                 : recorded.isReplica();
     }
