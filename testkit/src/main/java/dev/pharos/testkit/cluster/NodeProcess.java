@@ -218,13 +218,19 @@ public final class NodeProcess implements TestNode {
         }
     }
 
-    private List<String> command() {
-        List<String> command = new ArrayList<>(site.before());
-        command.addAll(JvmFlags.java(HEAP));
+    /** Returns the command of a JVM that has this build on its classpath, without a main class. */
+    public static List<String> java(ServerBuild build) {
+        List<String> command = new ArrayList<>(JvmFlags.java(HEAP));
         command.add("-Dio.netty.leakDetection.level=simple");
         boolean isCurrent = build.equals(ServerBuild.current());
         command.addAll(isCurrent ? CLASSES.flags() : List.of());
         command.addAll(List.of("-cp", build.classpath()));
+        return command;
+    }
+
+    private List<String> command() {
+        List<String> command = new ArrayList<>(site.before());
+        command.addAll(java(build));
         command.addAll(site.flags());
         command.addAll(List.of(build.main(), "start", "--port", String.valueOf(site.port())));
         command.addAll(List.of("--data", folder.resolve("data").toString()));
