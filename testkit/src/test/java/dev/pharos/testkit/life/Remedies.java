@@ -44,10 +44,13 @@ final class Remedies {
             case "http-unreachable" ->
                     start(advice, site.namedIn(advice.place())) || openPorts(advice);
             case "node-standalone" -> restartAsMember(advice);
-            case "node-not-listed", "lists-differ", "node-removed" -> correctList(advice);
+            case "node-not-listed", "lists-differ", "node-removed", "node-moved" ->
+                    correctList(advice);
             case "removal-waits" -> start(advice, site.machines());
             case "even-members" -> addNode(advice);
             case "folder-copied" -> emptyFolders(advice, newerCopy(advice));
+            case "left-behind" -> emptyFolders(advice, site.namedIn(advice.place()));
+            case "data-conflict" -> keepDataOfReporter(advice);
             case "other-cluster" -> emptyFolders(advice, strangers(advice));
             case "no-leader" -> hasLasted && runPrinted(advice, "pharos cluster");
             // These findings only send the operator to the findings of another node.
@@ -150,8 +153,10 @@ final class Remedies {
         }
         // If all machines exist, then only the addresses in the list can be wrong.
         boolean hasAllMachines = site.machines().size() >= site.size();
-        return hasAllMachines && correctList(advice)
-                || (hasLasted || !hasAllMachines) && rebuild(advice);
+        if (hasAllMachines && advice.remedy().contains("node list") && correctList(advice)) {
+            return true;
+        }
+        return (hasLasted || !hasAllMachines) && rebuild(advice);
     }
 
     /** Takes the way that a remedy offers for members that are lost for good. */
@@ -246,6 +251,15 @@ final class Remedies {
             return site.namedIn(advice.place());
         }
         return site.namedIn(advice.cause()).stream().skip(1).toList();
+    }
+
+    private boolean keepDataOfReporter(Advice advice) {
+        List<Machine> unwanted =
+                site.namedIn(advice.cause()).stream()
+                        .filter(one -> one != advice.reporter())
+                        .toList();
+        boolean hasEmptied = emptyFolders(advice, unwanted);
+        return start(advice, List.of(advice.reporter())) || hasEmptied;
     }
 
     private boolean emptyFolders(Advice advice, List<Machine> machines) {
