@@ -3,9 +3,12 @@ package dev.pharos.testkit.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.remedy.PrintedRemedy;
+import dev.pharos.testkit.remedy.RunsRemedy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,6 +27,7 @@ final class DisabledAddressFaultIT {
     };
 
     @Test
+    @RunsRemedy(FindingKind.INSTANCE_HIDDEN)
     void onlyTheFlagsOfNacosApiExpireEarly() {
         try (NodeProcess node = NodeProcess.start(NODES.resolve("alone"), OPTIONS)) {
             List<String> lasting = List.of("command", "console");
@@ -43,10 +47,17 @@ final class DisabledAddressFaultIT {
             replaceInstances(node, all);
 
             assertThat(all).filteredOn(service -> isListed(node, service)).isEqualTo(expiring);
-            await().untilAsserted(
-                            () ->
-                                    assertThat(Cli.run("doctor", data(node)).text())
-                                            .contains("instance-hidden", "service enable command"));
+
+            PrintedRemedy hidden = PrintedRemedy.await(FindingKind.INSTANCE_HIDDEN, node);
+            assertThat(hidden.text()).contains("service enable command");
+            hidden.run("service enable");
+            assertThat(isListed(node, "command")).isTrue();
+            await().until(
+                            () -> Cli.run("doctor", data(node)).text(),
+                            seen -> seen.contains("service disable console"));
+            PrintedRemedy.await(FindingKind.INSTANCE_HIDDEN, node).run("service disable");
+            hidden.awaitEnd();
+            assertThat(isListed(node, "console")).isFalse();
         }
     }
 

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.auth.PasswordHasher;
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.remedy.RunsRemedy;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -235,6 +237,7 @@ final class AccountSyncTest {
 
     /** The tables of Nacos 1.1.3, with the administrator that it creates. */
     @Test
+    @RunsRemedy(FindingKind.DEFAULT_PASSWORD)
     void leavesOutTheAdministratorWithTheWellKnownPassword() {
         server.run(
                 "nacos",

@@ -5,12 +5,19 @@ import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.remedy.PrintedRemedy;
+import dev.pharos.testkit.remedy.RunsRemedy;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +58,7 @@ final class DatabaseLossTest {
     }
 
     @Test
+    @RunsRemedy(FindingKind.CHANGES_LOST)
     void followsADumpThatIsLoadedAndSetsAsideWhatItLacks() {
         assumeTrue(kind == DatabaseKind.MYSQL, "the test follows the steps of mysqldump");
         first.curl().publishUntilAccepted("g", "a", "old");
@@ -103,9 +111,13 @@ final class DatabaseLossTest {
         }
         second.curl().publishUntilAccepted("g", "a", "newer");
         awaitContent(first, "a", "newer");
+
+        importAsPrinted(FindingKind.CHANGES_LOST).run("user list");
+        awaitContent(second, "b", "new");
     }
 
     @Test
+    @RunsRemedy({FindingKind.DATABASE_REPLACED, FindingKind.VERSIONS_DROPPED})
     void keepsItsCopyWhenTheDatabaseIsMadeAnewUntilAnOperatorDecides() {
         first.curl()
                 .publishUntilAccepted(
@@ -192,9 +204,13 @@ final class DatabaseLossTest {
         assertThat(SetAside.contents(first))
                 .containsExactly(entry("g/a", "only copy"), entry("g/b", "goes on"));
         assertThat(SetAside.grays(first)).contains("gray");
+
+        importAsPrinted(FindingKind.VERSIONS_DROPPED);
+        awaitContent(second, "a", "only copy");
     }
 
     @Test
+    @RunsRemedy(FindingKind.REMOVALS_HELD)
     void holdsTheRemovalOfManyRows() {
         for (int i = 0; i < 12; i++) {
             first.curl().publishUntilAccepted("g", "c" + i, "content", "config_tags", "c" + i);
@@ -259,6 +275,19 @@ final class DatabaseLossTest {
         server.run("nacos", "DELETE FROM config_info WHERE data_id <> 'a'");
         assertThat(second.isRunning()).isTrue();
         first.curl().publishUntilAccepted("g", "a", "goes on");
+    }
+
+    /** Imports the files that the first node has set aside. The finding itself stays for a day. */
+    private PrintedRemedy importAsPrinted(FindingKind finding) {
+        PrintedRemedy remedy = PrintedRemedy.await(finding, first);
+        try (Stream<Path> files = Files.walk(first.folder().resolve("data/set-aside"))) {
+            files.filter(file -> file.getFileName().toString().matches("public.*\\.zip"))
+                    .sorted()
+                    .forEach(file -> remedy.run("config import", file.toString(), "public"));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        return remedy;
     }
 
     private static void runAsPrinted(NodeProcess node, String decision) {

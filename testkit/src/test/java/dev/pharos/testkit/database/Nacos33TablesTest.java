@@ -9,8 +9,10 @@ import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.ConfigState;
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.testkit.cluster.Cli;
+import dev.pharos.testkit.remedy.RunsRemedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +33,7 @@ final class Nacos33TablesTest {
 
     @ParameterizedTest
     @MethodSource(DatabaseKind.OF_THIS_RUN)
+    @RunsRemedy(FindingKind.ROWS_LEFT_OVER)
     void deletedThingsDoNotComeBack(DatabaseKind kind) throws Exception {
         try (DatabaseServer server = kind.start(folder.resolve("db"))) {
             NacosDatabase.create(server);

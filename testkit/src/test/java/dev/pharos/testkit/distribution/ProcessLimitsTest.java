@@ -2,9 +2,11 @@ package dev.pharos.testkit.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.machine.Signals;
+import dev.pharos.testkit.remedy.RunsRemedy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -75,11 +77,18 @@ final class ProcessLimitsTest {
 
     @Test
     @Tag("all")
+    @RunsRemedy(FindingKind.FEW_OPEN_FILES)
     void startsWithoutAFindingAfterTheRemediesForLimits(@TempDir Path home) throws Exception {
+        String few = limited("ulimit -n 600", Map.of(), home).text();
+        distribution.script(Map.of(), "shutdown.sh", "--home", home.toString());
+        assertThat(few).contains("too-few-open-files", "`ulimit ");
+        String printed = few.replaceFirst("(?s).*`(ulimit [^`]*)`.*", "$1");
+
         // A process cannot raise its hard limits without a privilege that containers often lack.
         String limits =
-                "ulimit -S -v 1000000 && ulimit -v unlimited"
-                        + " && { ulimit -n 65536 || ulimit -n 4096; }";
+                "ulimit -S -v 1000000 && ulimit -v unlimited && { "
+                        + printed
+                        + " || ulimit -n 4096; }";
         ProcessResult result = limited(limits, Map.of(), home);
         distribution.script(Map.of(), "shutdown.sh", "--home", home.toString());
 

@@ -2,13 +2,18 @@ package dev.pharos.testkit.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.TestHttp;
+import dev.pharos.testkit.remedy.PrintedRemedy;
+import dev.pharos.testkit.remedy.RunsRemedy;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -65,6 +70,32 @@ final class BrokenNodeFaultIT {
         String query = "serviceName=s&ip=10.0.0.1&port=80";
         URI uri = URI.create("http://" + node.address() + "/nacos/v1/ns/instance?" + query);
         return TestHttp.request("POST", uri);
+    }
+
+    /** A node whose state machine hangs has no finding of its own that explains its refusals. */
+    @Test
+    @Tag("all")
+    @RunsRemedy({FindingKind.NODE_IN_TROUBLE, FindingKind.NODE_DEGRADED})
+    void doctorShowsAStuckNodeUntilItContinues() throws Exception {
+        Path folder = Path.of("target", "fault", "stuck");
+        try (NodeCluster cluster =
+                NodeCluster.startWith(Collections.nCopies(3, List.of(AGENT)), folder)) {
+            NodeProcess leader = cluster.awaitLeader();
+            NodeProcess stuck = cluster.otherThan(leader);
+            PrintedRemedy trouble;
+            PrintedRemedy degraded;
+            try (NodeDebugger debugger = new NodeDebugger(agentPort(stuck))) {
+                debugger.holdAt("dev.pharos.core.config.ConfigState", "apply");
+                leader.curl().publish("g", "a", "content");
+                trouble = PrintedRemedy.await(FindingKind.NODE_IN_TROUBLE, leader);
+                assertThat(trouble.attemptAt(stuck.folder().resolve("data"), "doctor").text())
+                        .contains(stuck.address());
+                degraded = PrintedRemedy.await(FindingKind.NODE_DEGRADED, stuck);
+            }
+            trouble.awaitEnd();
+            degraded.awaitEnd();
+            assertThat(degraded.attempt("doctor").text()).doesNotContain("node-degraded");
+        }
     }
 
     private static int agentPort(NodeProcess node) {

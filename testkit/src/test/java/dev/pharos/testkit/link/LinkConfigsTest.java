@@ -5,7 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.server.service.encryption.KeyFile;
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.cluster.Cli;
+import dev.pharos.testkit.remedy.PrintedRemedy;
+import dev.pharos.testkit.remedy.RunsRemedy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +70,7 @@ final class LinkConfigsTest {
     }
 
     @Test
+    @RunsRemedy(FindingKind.LINK_NOT_IN_SYNC)
     void keepsAChangeOnTheFollowingSideUntilTheOperatorDecides() {
         there.publish("app.yaml", "first");
         pair.link();
@@ -79,9 +83,8 @@ final class LinkConfigsTest {
         String name = here.namespace + "/DEFAULT_GROUP/app.yaml";
         here.awaitStatus("old: not in sync", "this cluster has its own version", name);
         assertThat(here.link("status").status()).isEqualTo(1);
-        await().until(
-                        () -> here.curl.send("GET", "/actuator/health").body(),
-                        seen -> seen.contains("link-not-in-sync"));
+        PrintedRemedy remedy = pair.awaitRemedy(FindingKind.LINK_NOT_IN_SYNC);
+        assertThat(remedy.attempt("link status").text()).contains("its own version", name);
         assertThat(here.content("app.yaml")).isEqualTo("changed here");
 
         assertThat(here.link("overwrite", "old", "other.yaml").status()).isEqualTo(1);

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.link.Site.Listed;
+import dev.pharos.testkit.remedy.PrintedRemedy;
+import dev.pharos.testkit.remedy.RunsRemedy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -221,6 +224,7 @@ final class LinkInstancesTest {
     }
 
     @Test
+    @RunsRemedy(FindingKind.LINK_UNREACHABLE)
     void keepsCopiesForTheGracePeriodWhileTheLineIsCut() {
         there.register("orders", 81);
         here.register("orders", 82);
@@ -230,9 +234,8 @@ final class LinkInstancesTest {
                 "old: the other side is unreachable",
                 "not compared while the other side is unreachable",
                 "1 copied instance, last confirmed by old");
-        await().until(
-                        () -> here.curl.send("GET", "/actuator/health").body(),
-                        seen -> seen.contains("link-unreachable"));
+        PrintedRemedy remedy = pair.awaitRemedy(FindingKind.LINK_UNREACHABLE);
+        assertThat(remedy.attempt("link status").text()).contains("last confirmed by old");
         assertThat(here.ports("orders")).containsExactly("81 from old", "82");
 
         here.linkOk("change", "old", "--grace", "1");
@@ -240,9 +243,15 @@ final class LinkInstancesTest {
         pair.line.repair();
         here.awaitPorts("orders", "81 from old", "82");
         there.awaitPorts("orders", "81", "82 from pharos");
+
+        remedy.awaitEnd();
+        pair.line.cut();
+        pair.awaitRemedy(FindingKind.LINK_UNREACHABLE).run("link change", there.address);
+        remedy.awaitEnd();
     }
 
     @Test
+    @RunsRemedy(FindingKind.LINK_EMPTY_LISTS)
     void keepsCopiesWhenMostListsBecomeEmptyAtOnce() {
         List<String> services = List.of("a", "b", "c", "d");
         services.forEach(service -> there.register(service, 81));
@@ -251,11 +260,10 @@ final class LinkInstancesTest {
         services.forEach(service -> there.deregister(service, 81));
         here.awaitStatus("old: not in sync", "4 copied instances, last confirmed by old");
         services.forEach(service -> here.awaitPorts(service, "81 from old"));
-        await().until(
-                        () -> here.curl.send("GET", "/actuator/health").body(),
-                        seen -> seen.contains("link-empty-lists"));
+        PrintedRemedy remedy = pair.awaitRemedy(FindingKind.LINK_EMPTY_LISTS);
 
-        here.linkOk("change", "old", "--grace", "0");
+        remedy.run("link change");
+        remedy.awaitEnd();
         services.forEach(service -> here.awaitPorts(service));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.client.GrpcTestClient;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.EmbeddedNode;
@@ -11,6 +12,8 @@ import dev.pharos.testkit.cluster.TestCertificate;
 import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.database.NacosDatabase;
 import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.remedy.PrintedRemedy;
+import dev.pharos.testkit.remedy.RunsRemedy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +59,7 @@ final class LinkSetupTest {
     }
 
     @Test
+    @RunsRemedy(FindingKind.LINK_LOGIN_REFUSED)
     void logsInAndNeverShowsOrExportsThePassword() throws Exception {
         Site there =
                 start(
@@ -106,12 +111,40 @@ final class LinkSetupTest {
                         () ->
                                 assertThat(Cli.run("doctor", "--server", restored.address).text())
                                         .startsWith("link-login-refused (old): "));
-        restored.linkOk(Site.concat(new String[] {"change", "old"}, login));
+        PrintedRemedy remedy =
+                PrintedRemedy.await(FindingKind.LINK_LOGIN_REFUSED, folder.resolve("restored"));
+        assertThat(remedy.attempt("link status").text()).contains("old: ");
+        remedy.run("link change", "nacos", "--password-file", file.toString());
+        remedy.awaitEnd();
         restored.awaitStatus("old: in sync", "1 copied to old");
     }
 
     private static String[] adding(Site there) {
         return new String[] {"add", "old", "--to", there.address, "--apply"};
+    }
+
+    /** The link checks its password once a minute. */
+    @Test
+    @Tag("all")
+    @RunsRemedy(FindingKind.LINK_LOGIN_OUTDATED)
+    void takesTheNewPasswordOfTheOtherSide() throws Exception {
+        // A Pharos ends the sessions of a changed password, so only an open Pharos goes on.
+        Site there = start("there", Map.of());
+        there.curl.ask("POST", "/v3/auth/user/admin", "password", PASSWORD);
+        Site here = start("here", Map.of());
+        Path file = Files.writeString(folder.resolve("password"), PASSWORD);
+        here.linkOk(
+                Site.concat(adding(there), "--user", "nacos", "--password-file", file.toString()));
+        here.awaitStatus("old: in sync");
+
+        String reset =
+                Cli.run("user", "reset", "nacos", "--data=" + folder.resolve("there")).text();
+        Files.writeString(file, reset.substring(reset.lastIndexOf(' ') + 1));
+
+        PrintedRemedy remedy =
+                PrintedRemedy.await(FindingKind.LINK_LOGIN_OUTDATED, folder.resolve("here"));
+        remedy.run("link change", "nacos", "--password-file", file.toString());
+        remedy.awaitEnd();
     }
 
     @Test

@@ -5,11 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.model.CommaList;
 import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.EmbeddedNode;
 import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.database.NacosDatabase;
 import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.remedy.PrintedRemedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,6 +102,11 @@ final class LinkedPair implements AutoCloseable {
     /** Runs a command with the operator's rights at the Pharos that has the link. */
     Cli.Result pharos(String... words) {
         return Cli.run(Site.concat(words, "--data", folder.resolve("here").toString()));
+    }
+
+    /** Waits until the Pharos that has the link reports a finding. */
+    PrintedRemedy awaitRemedy(FindingKind kind) {
+        return PrintedRemedy.await(kind, folder.resolve("here"));
     }
 
     /** Like {@link #pharos}, but requires success, and returns the output. */

@@ -39,6 +39,9 @@ public final class LoginSite implements AutoCloseable {
     final Curl curl;
     final String admin;
 
+    /** The data folder of a node that {@link #start} has made. */
+    Path data = Path.of("");
+
     /** Uses a running node. Creates the administrator if the cluster has none. */
     LoginSite(TestNode node) {
         this.node = node;
@@ -64,9 +67,10 @@ public final class LoginSite implements AutoCloseable {
     }
 
     static LoginSite start(Path folder, Map<String, String> settings) throws Exception {
-        return new LoginSite(
-                EmbeddedNode.start(
-                        Files.createTempDirectory(folder, "node"), FreePorts.forNode(), settings));
+        Path data = Files.createTempDirectory(folder, "node");
+        LoginSite site = new LoginSite(EmbeddedNode.start(data, FreePorts.forNode(), settings));
+        site.data = data;
+        return site;
     }
 
     /**

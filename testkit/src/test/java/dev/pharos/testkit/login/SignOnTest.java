@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.testkit.remedy.PrintedRemedy;
+import dev.pharos.testkit.remedy.RunsRemedy;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -126,6 +129,7 @@ final class SignOnTest {
     }
 
     @Test
+    @RunsRemedy(FindingKind.SSO_NO_RIGHTS)
     void explainsAWrongSecretAndWhatNacosWouldAllow() throws Exception {
         try (LoginSite wrong =
                 LoginSite.start(
@@ -136,6 +140,7 @@ final class SignOnTest {
                         TestProvider.PREFIX + "strict-audience-validation",
                         "false")) {
             wrong.awaitFinding("sso-client-refused", "sso-setting-ignored", "sso-no-rights");
+            PrintedRemedy.await(FindingKind.SSO_NO_RIGHTS, wrong.data).run("user list");
             assertThat(wrong.signIn(provider, "ann", DEVELOPER).json())
                     .contains("refuses the client id pharos", "密钥");
             wrong.curl.ask("POST", "/v1/auth/oidc/login", "console", "http://127.0.0.1:2/");

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.storage.RestorePolicy;
 import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.remedy.PrintedRemedy;
+import dev.pharos.testkit.remedy.RunsRemedy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +32,7 @@ final class SurvivingDatabaseTest {
     @TempDir private Path folder;
 
     @Test
+    @RunsRemedy(FindingKind.GRAY_OF_CLOSED_REQUEST)
     void nothingEndsOrComesBackUnnoticed() throws Exception {
         try (MariaDb server = MariaDb.start(folder.resolve("database"), Database.ZONE_OPTION);
                 Database database = new Database(server, Store.NACOS_2_5);
@@ -106,7 +110,9 @@ final class SurvivingDatabaseTest {
         database.loadDump();
 
         awaitFinding(node, "rejected or withdrawn", true);
-        api.request("DELETE", ReviewSteps.OPS + "/config/gray").of(KEY).send().expect(true);
+        PrintedRemedy remedy = PrintedRemedy.await(FindingKind.GRAY_OF_CLOSED_REQUEST, node.data());
+        remedy.run("config list");
+        remedy.run("config gray");
         awaitFinding(node, "gray-left-over", false);
     }
 
