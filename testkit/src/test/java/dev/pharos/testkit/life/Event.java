@@ -40,8 +40,9 @@ enum Event {
         site.resize(staying.size());
         if (life.plan().list() == Plan.NodeList.DNS_NAME) {
             // The nodes read the lower pharos.cluster.size only at their start.
-            staying.forEach(Machine::stop);
-            life.startInAnyOrder(staying);
+            site.machines().forEach(Machine::stop);
+            life.startInAnyOrder(site.machines());
+            life.leader();
         }
         leaving.forEach(site::unlist);
         Awaitility.await("the removal of " + leaving)

@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
 final class Remedies {
     private static final Pattern PORT = Pattern.compile("(?:port |:)(\\d{4})\\b");
 
+    private static final Pattern MEMBERSHIP = Pattern.compile("(\\S+) belongs to the cluster ([\\w.]+)");
+
     private final Site site;
     private final Api api;
     private final Story story;
@@ -250,7 +252,12 @@ final class Remedies {
         if (!advice.remedy().contains("cannot be merged")) {
             return site.namedIn(advice.place());
         }
-        return site.namedIn(advice.cause()).stream().skip(1).toList();
+        // The remedy leaves the choice to the operator, who keeps the cluster that it names first.
+        List<MatchResult> memberships = MEMBERSHIP.matcher(advice.cause()).results().toList();
+        return memberships.stream()
+                .filter(one -> !one.group(2).equals(memberships.getFirst().group(2)))
+                .flatMap(one -> site.namedIn(one.group(1)).stream())
+                .toList();
     }
 
     private boolean keepDataOfReporter(Advice advice) {
