@@ -1,5 +1,7 @@
 package dev.pharos.testkit.remedy;
 
+import java.util.stream.Collectors;
+import dev.pharos.testkit.machine.FreePorts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -158,6 +160,22 @@ final class ClusterRemediesFaultIT {
                             () ->
                                     assertThat(waiting.attemptAt(data(first), "doctor").text())
                                             .contains("majority"));
+        }
+    }
+
+    @Test
+    @RunsRemedy(FindingKind.PEER_PORT_CLOSED)
+    void asksANodeThatListensAtAnotherPeerPort() {
+        try (NodeCluster cluster = NodeCluster.start(folder, 3)) {
+            NodeProcess last = cluster.nodes().getLast();
+            String list =
+                    cluster.nodes().stream().map(NodeProcess::address).collect(Collectors.joining(","));
+            last.stop();
+            last.restartWithOptions("--set=nacos.member.list=" + list + "?raft_port=" + FreePorts.forNode());
+
+            PrintedRemedy remedy = PrintedRemedy.await(FindingKind.PEER_PORT_CLOSED, cluster.nodes().getFirst());
+            assertThat(remedy.place()).isEqualTo(last.address());
+            Awaitility.await().untilAsserted(() -> assertThat(remedy.attemptAt(data(last), "doctor").text()).contains("peer port"));
         }
     }
 
