@@ -130,7 +130,7 @@ enum Event {
         first.forEach(life.site()::destroy);
         try (Writers writers = new Writers(life.ledger(), leader)) {
             writers.awaitWrites();
-            last.muteTowardsPeers();
+            last.loseLastPackets();
             life.site().destroy(last);
         }
     }

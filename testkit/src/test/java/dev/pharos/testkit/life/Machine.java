@@ -197,7 +197,7 @@ final class Machine {
     /** Closes a port. The firewall either refuses its packets, or drops them silently. */
     void closePort(int port, boolean refuses) {
         String verdict = refuses ? "reject with tcp reset" : "drop";
-        filter("port" + port, "input", "iif eth0 tcp dport " + port + " " + verdict);
+        require(filter("port" + port, "input", "iif eth0 tcp dport " + port + " " + verdict));
         closedPorts.add(port);
     }
 
@@ -210,15 +210,20 @@ final class Machine {
         return wasClosed;
     }
 
-    /** Drops the packets that this machine sends to its peers. Their packets still arrive. */
-    void muteTowardsPeers() {
-        filter("mute", "output", "tcp dport " + PEER_PORT + " drop");
+    /**
+     * Delays the answers of the peers, and then drops all further requests to them. So a leader
+     * still commits the entries that it has sent, but its followers never learn of that. The second
+     * pause lets TCP repeat the delayed answers.
+     */
+    void loseLastPackets() {
+        String delay = filter("delay", "input", "tcp sport " + PEER_PORT + " drop");
+        String mute = filter("mute", "output", "tcp dport " + PEER_PORT + " drop");
+        require(delay + "; sleep 0.1; " + mute + "; nft delete table ip delay; sleep 0.6");
     }
 
-    private void filter(String table, String hook, String rule) {
-        require(
-                "nft 'table ip %s { chain rules { type filter hook %s priority 0; %s; }; }'"
-                        .formatted(table, hook, rule));
+    private static String filter(String table, String hook, String rule) {
+        return "nft 'table ip %s { chain rules { type filter hook %s priority 0; %s; }; }'"
+                .formatted(table, hook, rule);
     }
 
     /** Runs what an operator types in the home folder of the node. */

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 final class Remedies {
     private static final Pattern PORT = Pattern.compile("(?:port |:)(\\d{4})\\b");
 
-    private static final Pattern MEMBERSHIP = Pattern.compile("(\\S+) belongs to the cluster ([\\w.]+)");
+    private static final Pattern MEMBERSHIP =
+            Pattern.compile("(\\S+) belongs to the cluster ([\\w.]+)");
 
     private final Site site;
     private final Api api;

@@ -1,7 +1,5 @@
 package dev.pharos.testkit.remedy;
 
-import java.util.stream.Collectors;
-import dev.pharos.testkit.machine.FreePorts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +10,7 @@ import dev.pharos.testkit.cluster.NodeNetwork;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.TestCertificate;
 import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -21,6 +20,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -169,13 +169,21 @@ final class ClusterRemediesFaultIT {
         try (NodeCluster cluster = NodeCluster.start(folder, 3)) {
             NodeProcess last = cluster.nodes().getLast();
             String list =
-                    cluster.nodes().stream().map(NodeProcess::address).collect(Collectors.joining(","));
+                    cluster.nodes().stream()
+                            .map(NodeProcess::address)
+                            .collect(Collectors.joining(","));
             last.stop();
-            last.restartWithOptions("--set=nacos.member.list=" + list + "?raft_port=" + FreePorts.forNode());
+            last.restartWithOptions(
+                    "--set=nacos.member.list=" + list + "?raft_port=" + FreePorts.forNode());
 
-            PrintedRemedy remedy = PrintedRemedy.await(FindingKind.PEER_PORT_CLOSED, cluster.nodes().getFirst());
+            PrintedRemedy remedy =
+                    PrintedRemedy.await(FindingKind.PEER_PORT_CLOSED, cluster.nodes().getFirst());
             assertThat(remedy.place()).isEqualTo(last.address());
-            Awaitility.await().untilAsserted(() -> assertThat(remedy.attemptAt(data(last), "doctor").text()).contains("peer port"));
+            Awaitility.await()
+                    .untilAsserted(
+                            () ->
+                                    assertThat(remedy.attemptAt(data(last), "doctor").text())
+                                            .contains("peer port"));
         }
     }
 
