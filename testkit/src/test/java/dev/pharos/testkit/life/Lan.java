@@ -32,8 +32,8 @@ final class Lan implements AutoCloseable {
         String cable = bridge() + "v" + ++lastCable;
         Shell.require(
                 List.of(),
-                "ip link add %1$s type veth peer name eth0 netns %2$d; ip link set %1$s master %3$s up"
-                        .formatted(cable, pid, bridge()));
+                "ip link add %s up master %s type veth peer name eth0 netns %d"
+                        .formatted(cable, bridge(), pid));
         return cable;
     }
 

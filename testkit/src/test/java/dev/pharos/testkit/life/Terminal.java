@@ -9,7 +9,8 @@ final class Terminal {
     /** A command ends at a backtick, a bracket, or the end of a clause or line. */
     private static final Pattern COMMAND =
             Pattern.compile(
-                    "(?m)(?<![\\w/.])(bin/)?pharos [a-z][^`();\\n]*?(?=[`();]|[.,]( |$)| (on|at|there)\\b|$)");
+                    "(?m)(?<![\\w/.])(bin/)?pharos [a-z][^`();\\n]*?"
+                            + "(?=[`();]|[.,]( |$)| (on|at|there)\\b|$)");
 
     private static final int COMMANDS_MAX = 4;
 
