@@ -40,8 +40,8 @@ final class Remedies {
             case "entry-refused", "entry-silent", "entry-unresolved" ->
                     bringBack(advice, advice.place(), hasLasted)
                             || replaceLost(advice, advice.place());
-            case "not-founded" -> found(advice, hasLasted);
-            case "no-majority" -> regainMajority(advice, hasLasted);
+            case "not-founded" -> unblock(advice) || found(advice, hasLasted);
+            case "no-majority" -> unblock(advice) || regainMajority(advice, hasLasted);
             case "majority-wiped" -> rebuild(advice);
             case "peer-port-closed", "member-grpc-unreachable" -> openPorts(advice);
             case "http-unreachable" ->
@@ -65,6 +65,14 @@ final class Remedies {
                 yield false;
             }
         };
+    }
+
+    /** A finding about the whole cluster can repeat the remedies of the nodes that block it. */
+    private boolean unblock(Advice advice) {
+        String remedy = advice.remedy();
+        return (remedy.contains("-m standalone") && restartAsMember(advice))
+                || (remedy.contains("open the TCP port") && openPorts(advice))
+                || (remedy.contains("on all nodes, replace") && correctList(advice));
     }
 
     /** Starts the nodes that a text calls missing, if their machines exist. */
@@ -220,7 +228,7 @@ final class Remedies {
 
     private boolean restartAsMember(Advice advice) {
         List<Machine> named =
-                site.namedIn(advice.place()).stream().filter(Machine::runsStandalone).toList();
+                site.namedIn(advice.remedy()).stream().filter(Machine::runsStandalone).toList();
         named.forEach(Machine::stop);
         return start(advice, named);
     }
