@@ -42,14 +42,16 @@ final class OperatorLifeIT {
     @Test
     @RunsRemedy({FindingKind.NOT_FOUNDED, FindingKind.NO_MAJORITY, FindingKind.MAJORITY_WIPED})
     void remediesLoseNothing() throws Exception {
-        String release = System.getProperty("release", "").toUpperCase(Locale.ROOT);
+        String release = System.getProperty("release", "");
         ServerBuild build =
-                release.isEmpty() ? ServerBuild.current() : EarlierRelease.valueOf(release).build();
+                release.isEmpty()
+                        ? ServerBuild.current()
+                        : EarlierRelease.valueOf(release.toUpperCase(Locale.ROOT)).build();
         List<Long> seeds = chosenSeeds().orElse(SEEDS_OF_CI);
         int events = Integer.getInteger("events", EVENTS);
 
-        Collection<Lives.Result> results =
-                Lives.run(FOLDER.resolve("seeds"), build, seeds, events).values();
+        Path folder = FOLDER.resolve(release.isEmpty() ? "seeds" : release);
+        Collection<Lives.Result> results = Lives.run(folder, build, seeds, events).values();
 
         String failures =
                 results.stream()
