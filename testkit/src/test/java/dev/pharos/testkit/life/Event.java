@@ -33,24 +33,44 @@ enum Event {
 
     /** Removes one or two nodes from the list, and gives up their machines when they have left. */
     private static void shrink(Life life) {
-        Site site = life.site();
-        List<Machine> leaving = life.pick(1 + life.random().nextInt(2));
-        List<Machine> staying = life.others(leaving);
-        life.tell(leaving + " leave the node list");
-        site.resize(staying.size());
         if (life.plan().list() == Plan.NodeList.DNS_NAME) {
-            // The nodes read the lower pharos.cluster.size only at their start.
-            site.machines().forEach(Machine::stop);
-            life.startInAnyOrder(site.machines());
-            life.leader();
+            scaleDown(life);
+            return;
         }
-        leaving.forEach(site::unlist);
-        Awaitility.await("the removal of " + leaving)
+        List<Machine> leaving = life.pick(1 + life.random().nextInt(2));
+        life.tell(leaving + " leave the node list");
+        life.site().resize(life.others(leaving).size());
+        leaving.forEach(life.site()::unlist);
+        awaitRemoval(life, life.others(leaving));
+        leaving.forEach(life.site()::destroy);
+    }
+
+    /**
+     * Behind a DNS name, a member leaves only when it has stopped. The other nodes restart first,
+     * because they read the lower {@code pharos.cluster.size} only at their start.
+     */
+    private static void scaleDown(Life life) {
+        List<Machine> leaving = life.pick(life.majority() - 1);
+        List<Machine> staying = life.others(leaving);
+        life.tell("the cluster is scaled down to " + staying);
+        life.site().resize(staying.size());
+        staying.forEach(Machine::stop);
+        life.startInAnyOrder(staying);
+        leaving.forEach(Machine::stop);
+        leaving.forEach(life.site()::destroy);
+    }
+
+    private static void awaitRemoval(Life life, List<Machine> staying) {
+        Awaitility.await("a cluster of only " + staying)
                 .pollInSameThread()
                 .pollInterval(Duration.ofSeconds(1))
-                .atMost(Duration.ofMinutes(2))
-                .until(() -> leaving.stream().noneMatch(one -> life.isVoter(one, staying)));
-        leaving.forEach(site::destroy);
+                .until(
+                        () ->
+                                staying.stream()
+                                        .allMatch(
+                                                one ->
+                                                        life.api().members(one).size()
+                                                                == staying.size()));
     }
 
     private static void move(Life life, List<Machine> machines) {

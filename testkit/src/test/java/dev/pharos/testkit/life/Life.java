@@ -121,16 +121,6 @@ record Life(Plan plan, Site site, Api api, Ledger ledger, Story story, Random ra
                 .orElseThrow();
     }
 
-    /** Returns whether any of these nodes may still count a machine as a member. */
-    boolean isVoter(Machine machine, List<Machine> asked) {
-        return asked.stream()
-                .map(api::members)
-                .anyMatch(
-                        members ->
-                                members.isEmpty()
-                                        || site.namedIn(members.toString()).contains(machine));
-    }
-
     void awaitFinding(Machine machine, String name) {
         Awaitility.await(name + " at " + machine)
                 .pollInSameThread()
