@@ -93,21 +93,14 @@ public record ClusterObservation(
 
     /** Returns the entry of a node that belongs to a recovered version of this node's cluster. */
     public Optional<SeedStatus> findSuccessor() {
-        return own.cluster()
-                .flatMap(
-                        ours ->
-                                seeds.stream()
-                                        .filter(
-                                                seed ->
-                                                        seed.clusterOfData()
-                                                                .filter(
-                                                                        theirs ->
-                                                                                ClusterLineage
-                                                                                        .replaces(
-                                                                                                theirs,
-                                                                                                ours))
-                                                                .isPresent())
-                                        .findFirst());
+        return seeds.stream().filter(this::isSuccessor).findFirst();
+    }
+
+    private boolean isSuccessor(SeedStatus seed) {
+        Optional<String> theirs = seed.clusterOfData();
+        return theirs.isPresent()
+                && own.cluster().isPresent()
+                && ClusterLineage.replaces(theirs.get(), own.cluster().get());
     }
 
     /**
