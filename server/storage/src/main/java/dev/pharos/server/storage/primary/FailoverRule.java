@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param known the newest primary that this node knew before
  * @param unconfirmedTerm the term in which this node wrote last, if a failover may have happened
  *     since then without this node
+ * @param usedAddress the address to which this node wrote last, or -1
  * @param overdue the addresses whose servers have had their time to catch up
  */
 record FailoverRule(
@@ -32,6 +33,7 @@ record FailoverRule(
         long databaseId,
         Primary known,
         OptionalLong unconfirmedTerm,
+        int usedAddress,
         Set<Integer> overdue) {
     private static final Phrase REPLICA =
             new Phrase(
@@ -137,6 +139,12 @@ record FailoverRule(
         boolean mayCatchUp = server.name().isGroup() || addresses > 1;
         if (server.lacksChanges() && mayCatchUp && !overdue.contains(server.address())) {
             return new Verdict.Wait(server, BEHIND);
+        }
+        if (server.lacksChanges()
+                && addresses > 1
+                && !haveAllAnswered()
+                && server.address() != usedAddress) {
+            return hold(server, BEHIND); // The server that does not answer may have the changes.
         }
         boolean mayBeReplaced =
                 unconfirmedTerm.equals(OptionalLong.of(newest.term()))

@@ -58,7 +58,7 @@ public final class ServerChoice {
     /** The primary to which this node wrote last. */
     private volatile Primary used;
 
-    private int usedAddress = -1;
+    private volatile int usedAddress = -1;
 
     /** Whether {@link #confirm} has succeeded on the worker's connection. */
     private boolean isConfirmed;
@@ -156,6 +156,7 @@ public final class ServerChoice {
                 databaseId,
                 known.get(),
                 isUnconfirmed ? OptionalLong.of(used.term()) : OptionalLong.empty(),
+                usedAddress,
                 clock.overdue(servers));
     }
 
