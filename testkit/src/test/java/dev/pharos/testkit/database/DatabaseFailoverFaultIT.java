@@ -3,10 +3,12 @@ package dev.pharos.testkit.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.remedy.RunsRemedy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -141,6 +143,7 @@ final class DatabaseFailoverFaultIT {
 
     @ParameterizedTest
     @EnumSource
+    @RunsRemedy(FindingKind.FAILOVER_HELD)
     void remedyKeepsTheWritesThatThePromotedReplicaLacks(DatabaseKind kind) {
         try (ReplicatedPair pair = ReplicatedPair.start(kind, folder);
                 NodeCluster cluster = start(List.of(pair.first(), pair.second()));
