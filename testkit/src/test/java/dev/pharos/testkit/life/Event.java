@@ -37,7 +37,11 @@ enum Event {
             scaleDown(life);
             return;
         }
-        List<Machine> leaving = life.pick(1 + life.random().nextInt(2));
+        // A list with only one host name would be a DNS name for all nodes.
+        int stayingMin = life.plan().list() == Plan.NodeList.HOST_NAMES ? 2 : 1;
+        int wanted = 1 + life.random().nextInt(2);
+        List<Machine> leaving =
+                life.pick(Math.min(wanted, life.site().machines().size() - stayingMin));
         life.tell(leaving + " leave the node list");
         life.site().resize(life.others(leaving).size());
         leaving.forEach(life.site()::unlist);

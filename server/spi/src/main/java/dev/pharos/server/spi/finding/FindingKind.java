@@ -65,7 +65,11 @@ public enum FindingKind {
                     "DNS name",
                     "this node is not listed in {place}, so it cannot stay a member of the"
                             + " cluster"),
-            new Phrase("wait until the DNS name also resolves to this node's address, {address}")),
+            new Phrase(
+                    "wait until the DNS name also resolves to this node's address,"
+                            + " {address}.\n"
+                            + "A list with only one host name stands for all nodes. To shrink the"
+                            + " cluster to that one machine, list its IP address instead")),
     LISTS_DIFFER(
             WARNING,
             OBSERVER,
