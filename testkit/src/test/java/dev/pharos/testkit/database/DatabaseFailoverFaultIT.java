@@ -171,6 +171,28 @@ final class DatabaseFailoverFaultIT {
     }
 
     @Test
+    void aReplicaThatIsBehindBringsBackNoAccount() {
+        try (ReplicatedPair pair = ReplicatedPair.start(DatabaseKind.MYSQL, folder);
+                NodeCluster cluster = start(List.of(pair.first(), pair.second()))) {
+            String data = "--data=" + cluster.nodes().getFirst().folder().resolve("data");
+            String ann = "SELECT username FROM users WHERE username = 'ann'";
+            await().until(
+                            () -> Cli.run("user", "add", "boss", "--admin", data).status(),
+                            seen -> seen == 0);
+            assertThat(Cli.run("user", "add", "ann", data).status()).isZero();
+            await().until(() -> pair.second().rows("nacos", ann), rows -> !rows.isEmpty());
+            pair.second().promote();
+            assertThat(Cli.run("user", "remove", "ann", data).status()).isZero();
+            await().until(() -> pair.first().rows("nacos", ann), List::isEmpty);
+
+            pair.first().kill();
+
+            await().until(() -> pair.second().rows("nacos", ann), List::isEmpty);
+            assertThat(Cli.run("user", "list", data).text()).contains("boss").doesNotContain("ann");
+        }
+    }
+
+    @Test
     void nodeDoesNotFailOverWhileAnotherNodeMayUseThePrimary() {
         try (ReplicatedPair pair = ReplicatedPair.start(DatabaseKind.MYSQL, folder);
                 NodeCluster cluster = start(List.of(pair.first(), pair.second()))) {

@@ -17,6 +17,13 @@ public interface CommonAccounts {
      */
     AccessView load() throws IOException;
 
+    /** Returns the {@link Primary#term} at the last sync, or 0 if it is unknown. */
+    default long term() throws IOException {
+        return 0;
+    }
+
+    default void saveTerm(long term) throws IOException {}
+
     /**
      * Returns the accounts that a restore with {@code --keep-database} has dropped, and forgets
      * them.

@@ -9,6 +9,7 @@ import dev.pharos.core.naming.NamingState;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.StateSnapshotCodec;
 import dev.pharos.server.cluster.codec.Subjects;
+import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import dev.pharos.server.storage.CommonAccounts;
@@ -67,6 +68,25 @@ public record CommonAccountsFile(Path path) implements CommonAccounts {
                     e.getMessage());
             return AccessView.EMPTY;
         }
+    }
+
+    @Override
+    public long term() throws IOException {
+        Path file = termFile();
+        try {
+            return Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : 0;
+        } catch (NumberFormatException _) { // The next sync replaces a damaged file.
+            return 0;
+        }
+    }
+
+    @Override
+    public void saveTerm(long term) throws IOException {
+        AtomicFile.replaceDurably(termFile(), file -> Files.writeString(file, term + "\n"));
+    }
+
+    private Path termFile() {
+        return path.resolveSibling(path.getFileName() + "-term");
     }
 
     /** Returns a second file, for the accounts that a restore has dropped. */

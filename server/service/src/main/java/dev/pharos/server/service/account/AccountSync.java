@@ -226,6 +226,12 @@ public final class AccountSync {
         for (Map<AccountItem, String> side : List.of(common, here, there)) {
             side.keySet().removeIf(item -> isExcluded(item, excluded, found.hasPermissions()));
         }
+        if (found.hasFailedOver()) {
+            // A replica that was behind would bring back old passwords and revoked rights. So each
+            // difference counts as a change in the cluster.
+            common.clear();
+            common.putAll(there);
+        }
         List<Change> changes = AccountItem.changes(common, here, there);
         Map<AccountItem, String> next = new HashMap<>(here);
         next.entrySet().retainAll(there.entrySet());
@@ -233,6 +239,12 @@ public final class AccountSync {
         for (Change change : changes) {
             boolean isMade = change.isOfTables() ? adopt(change) : write(tables, change);
             made += isMade ? 1 : 0;
+            if (isMade && found.hasFailedOver()) {
+                LOG.warn(
+                        "the accounts differed on the new primary of the database, so"
+                                + " this change was written to it: {}",
+                        command(change).change());
+            }
             Optional<String> value =
                     isMade ? change.value() : Optional.ofNullable(common.get(change.item()));
             value.ifPresent(one -> next.put(change.item(), one));

@@ -35,8 +35,14 @@ public interface NacosAccounts {
      *
      * @param hasPermissions whether the database has a table for permissions. Nacos 1.1 has no such
      *     table.
+     * @param hasFailedOver whether another server has become the primary since this node's last
+     *     sync. That server may lack the newest rows.
      */
-    record Accounts(List<User> users, List<Permission> permissions, boolean hasPermissions) {
+    record Accounts(
+            List<User> users,
+            List<Permission> permissions,
+            boolean hasPermissions,
+            boolean hasFailedOver) {
         public Accounts {
             users = List.copyOf(users);
             permissions = List.copyOf(permissions);

@@ -16,6 +16,8 @@ import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.store.NacosAccounts;
 import dev.pharos.server.storage.CommonAccounts;
 import dev.pharos.server.storage.changelog.AccountLock;
+import dev.pharos.server.storage.changelog.OwnTables;
+import dev.pharos.server.storage.changelog.PrimaryRows;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
@@ -105,6 +107,9 @@ public record AccountTables(
          */
         private final String ofUser;
 
+        /** The term of the primary, as {@link #read} has found it. */
+        private long term;
+
         private OpenTables(Session session) {
             this.ofUser = " WHERE username = ? AND " + session.dialect().equalsExactly("username");
             this.session = session;
@@ -119,11 +124,14 @@ public record AccountTables(
                     return Optional.empty();
                 }
                 boolean hasPermissions = columns.has("permissions");
+                term = OwnTables.exist(session, columns) ? PrimaryRows.read(session).term() : 0;
+                long syncedTerm = file.term();
                 return Optional.of(
                         new Accounts(
                                 users(session),
                                 hasPermissions ? permissions(session) : List.of(),
-                                hasPermissions));
+                                hasPermissions,
+                                syncedTerm > 0 && term > syncedTerm));
             } catch (SQLException e) {
                 throw failure(e);
             }
@@ -198,6 +206,9 @@ public record AccountTables(
                 session.commit();
             } catch (SQLException e) {
                 throw failure(e);
+            }
+            if (term > 0 && term != file.term()) {
+                file.saveTerm(term);
             }
         }
 
