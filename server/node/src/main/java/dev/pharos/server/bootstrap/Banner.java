@@ -98,7 +98,7 @@ record Banner(
     private Phrase limitation() {
         Optional<Fault> removed = readiness.removedReason();
         if (removed.isPresent()) {
-            return new Phrase("  serves  no client (node-removed): {reason}\n")
+            return new Phrase("  serves  no client: {reason}\n")
                     .with("reason", removed.get().phrase());
         }
         Phrase unready = new Phrase("  warning this node is not ready: {reason}\n");

@@ -21,7 +21,7 @@ final class BannerTest {
                 Optional.of(new Fault.NoLeader(Phrase.of("it was removed"), Phrase.of("stop it")));
 
         assertThat(text(new Removed(fault, fault)).english())
-                .contains("node-removed", "it was removed; stop it\n");
+                .contains("serves  no client: ", "it was removed; stop it\n");
         assertThat(text(Readiness.ALWAYS).english()).doesNotContain("removed");
     }
 

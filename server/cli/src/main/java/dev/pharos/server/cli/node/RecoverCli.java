@@ -53,9 +53,9 @@ final class RecoverCli implements Callable<Integer> {
         }
         command.line(
                 new Phrase(
-                        "the cluster is recovered. Start new nodes with empty data"
-                                + " folders, and put their addresses into the node list in place"
-                                + " of the lost machines"));
+                        "the cluster is recovered. Listed nodes with empty data folders"
+                                + " now join it. If a machine is lost, replace its address in the"
+                                + " node list, and start a new node"));
         return 0;
     }
 

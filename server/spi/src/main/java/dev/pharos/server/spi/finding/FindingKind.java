@@ -139,10 +139,10 @@ public enum FindingKind {
             "other nodes do not connect to {place}, so it cannot work with them:\n"
                     + "it reaches {nodes}, but those nodes do not connect to its peer port"
                     + " {port}",
-            "open the TCP port {port} of {place} for the other nodes: allow it in each"
-                    + " firewall and network policy, and publish it if the node runs in a"
-                    + " container.\n"
-                    + "If the port is open, add {place} to the node list of the other nodes"),
+            "if the node list of the other nodes lacks {place}, add it. Otherwise open"
+                    + " the TCP port {port} of {place} for the other nodes.\n"
+                    + "Allow the port in each firewall and network policy, and publish it if the"
+                    + " node runs in a container"),
     NODE_STANDALONE(
             UNREACHABLE,
             CLUSTER,
@@ -222,7 +222,8 @@ public enum FindingKind {
                     + "the cluster {cluster} no longer includes this member, and their data"
                     + " cannot be merged",
             "stop {place}, move its data folder elsewhere, and start the node again."
-                    + " The node then joins the cluster and receives the data.\n"
+                    + " If the node list of the cluster has this node, it then joins and"
+                    + " receives the data.\n"
                     + "Keep the old folder, because it may have writes that the cluster lacks."
                     + " If the node has taken writes since the recovery, you may want to undo"
                     + " the recovery instead. docs/cluster-failures.md explains both"),
@@ -411,7 +412,7 @@ public enum FindingKind {
                     + "{missing}; {count}",
             "if the data folders of these nodes still exist, put them back, and restart"
                     + " the nodes.\n"
-                    + "If the folders are lost, run `pharos cluster recover` on this node"),
+                    + "If the folders are lost, run `pharos cluster recover` on any running node"),
 
     // Problems that clients have with the ports of a node.
     HTTP_UNREACHABLE(
@@ -938,9 +939,11 @@ public enum FindingKind {
             WARNING,
             OBSERVER,
             "the database has failed over, so the nodes now write to another server, at {server}",
-            "if the former primary returns, make it a replica of the new"
-                    + " primary. A member of a Galera cluster needs no action.\nThis"
-                    + " finding disappears after an hour"),
+            "if the former primary returns, make it a replica of the new primary. A"
+                    + " member of a Galera cluster needs no action.\n"
+                    + "If the former primary has changes that were not replicated, first rebuild"
+                    + " it from a copy of the new primary. This finding disappears after an hour,"
+                    + " or when the node restarts"),
     CHANGES_LOST(
             LOSS,
             OBSERVER,
