@@ -63,7 +63,7 @@ final class ReturnToNacosTest {
         server.run("nacos", version.statements());
         try (StorageNode node = node()) {
             writeAll(node);
-            writeAccounts(node);
+            writeAccounts(openAccounts(node));
         }
         assertReadable(version);
         try (Connection connection = server.connect("nacos");
@@ -148,10 +148,13 @@ final class ReturnToNacosTest {
                 1);
     }
 
-    private static void writeAccounts(StorageNode node) throws IOException {
+    private static NacosAccounts.Exchange openAccounts(StorageNode node) throws IOException {
+        return node.log().accounts(new NoAccounts()).open().orElseThrow();
+    }
+
+    private static void writeAccounts(NacosAccounts.Exchange opened) throws IOException {
         var author = publication("a", "").author();
-        try (NacosAccounts.Exchange tables =
-                node.log().accounts(new NoAccounts()).open().orElseThrow()) {
+        try (NacosAccounts.Exchange tables = opened) {
             assertThat(tables.write(new AccessCommand.CreateUser("ann", "hash", author, 1)))
                     .isEmpty();
             assertThat(tables.write(new AccessCommand.GrantRole("R", "ann", author, 1))).isEmpty();
@@ -163,8 +166,10 @@ final class ReturnToNacosTest {
     void writesNoAccountsToAReadOnlyDatabaseAsItsAdministrator() throws Exception {
         NacosDatabase.create(server);
         try (StorageNode node = node()) {
+            // The node opens no tables after it has noticed the change.
+            NacosAccounts.Exchange tables = openAccounts(node);
             server.readOnly(true);
-            assertThatThrownBy(() -> writeAccounts(node)).hasMessageContaining("--read-only");
+            assertThatThrownBy(() -> writeAccounts(tables)).hasMessageContaining("--read-only");
             assertThat(server.rows("nacos", "SELECT username FROM users")).isEmpty();
         } finally {
             server.readOnly(false);

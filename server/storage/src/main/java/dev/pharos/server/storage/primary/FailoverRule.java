@@ -140,11 +140,9 @@ record FailoverRule(
         if (server.lacksChanges() && mayCatchUp && !overdue.contains(server.address())) {
             return new Verdict.Wait(server, BEHIND);
         }
-        if (server.lacksChanges()
-                && addresses > 1
-                && !haveAllAnswered()
-                && server.address() != usedAddress) {
-            return hold(server, BEHIND); // The server that does not answer may have the changes.
+        boolean isOtherMember = server.name().isGroup() && server.address() != usedAddress;
+        if (server.lacksChanges() && isOtherMember && !haveAllAnswered()) {
+            return hold(server, BEHIND); // The member that does not answer may have the changes.
         }
         boolean mayBeReplaced =
                 unconfirmedTerm.equals(OptionalLong.of(newest.term()))
