@@ -141,8 +141,7 @@ final class NodeRemediesTest {
                         EmbeddedNode.start(folder.resolve("nacos"), FreePorts.forNode(), open);
                 EmbeddedNode node = start(Map.of())) {
             nacos.curl().publish("g", "a", "of Nacos");
-            Cli.Result copied =
-                    remedy.attemptAt(data(), "migrate import", "--nacos", nacos.address());
+            Cli.Result copied = remedy.attemptAt(data(), "migrate import", nacos.address());
             assertThat(copied.status()).as(copied.text()).isZero();
             assertThat(node.curl().read("g", "a")).isEqualTo("of Nacos");
         }

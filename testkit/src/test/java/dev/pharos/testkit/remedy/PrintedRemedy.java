@@ -138,7 +138,7 @@ public final class PrintedRemedy {
         List<String> typed = new ArrayList<>();
         for (MatchResult found : WORD.matcher(command).results().skip(1).toList()) {
             String word = found.group(found.group(1) == null ? 2 : 1);
-            typed.add(word.matches("[A-Z]+") && unused.hasNext() ? unused.next() : word);
+            typed.add(word.matches("[A-Z:]+") && unused.hasNext() ? unused.next() : word);
         }
         unused.forEachRemaining(typed::add);
         if (!typed.contains("--data") && !typed.contains("--version")) {
