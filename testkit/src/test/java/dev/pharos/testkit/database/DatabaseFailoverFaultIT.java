@@ -9,6 +9,8 @@ import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.remedy.RunsRemedy;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -181,6 +183,15 @@ final class DatabaseFailoverFaultIT {
                             seen -> seen == 0);
             assertThat(Cli.run("user", "add", "ann", data).status()).isZero();
             await().until(() -> pair.second().rows("nacos", ann), rows -> !rows.isEmpty());
+            // A node that has not synced the new user yet would import it again after its removal.
+            for (NodeProcess node : cluster.nodes()) {
+                Path synced = node.folder().resolve("data/accounts");
+                await().ignoreExceptions()
+                        .until(
+                                () ->
+                                        Files.readString(synced, StandardCharsets.ISO_8859_1)
+                                                .contains("ann"));
+            }
             pair.second().promote();
             assertThat(Cli.run("user", "remove", "ann", data).status()).isZero();
             await().until(() -> pair.first().rows("nacos", ann), List::isEmpty);

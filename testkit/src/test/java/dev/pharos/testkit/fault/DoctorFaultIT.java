@@ -11,7 +11,6 @@ import dev.pharos.testkit.cluster.ShiftedClock;
 import dev.pharos.testkit.cluster.TestCertificate;
 import dev.pharos.testkit.machine.Folders;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -122,12 +121,8 @@ final class DoctorFaultIT {
             assertThat(lastResort)
                     .contains(
                             others.getFirst().address() + " has been unreachable for",
-                            "their old data");
-            last.stop();
-            runCommands(lastResort, last);
-            assertThat(doctor(last).text()).doesNotContain("folder-damaged");
-            Files.delete(last.folder().resolve("last.backup"));
-            last.restart();
+                            "pharos cluster recover");
+            recover(last);
             others.forEach(DoctorFaultIT::restartEmpty);
             cluster.nodes().forEach(DoctorFaultIT::awaitNone);
 
@@ -142,11 +137,7 @@ final class DoctorFaultIT {
             awaitFinding(last, "majority-wiped");
             awaitFinding(others.getFirst(), "on the member " + last.address());
 
-            String remedy = doctor(last).text();
-            cluster.nodes().forEach(NodeProcess::stop);
-            runCommands(remedy, last);
-            last.restart();
-            others.forEach(DoctorFaultIT::restartEmpty);
+            recover(last);
             cluster.nodes().forEach(DoctorFaultIT::awaitNone);
             try (Curl curl = new Curl(others.getLast().address())) {
                 await().until(() -> curl.read("g", "d"), seen -> seen.startsWith("at "));
@@ -177,17 +168,17 @@ final class DoctorFaultIT {
                         .toList();
         assertThat(commands).as(text).isNotEmpty();
         for (String command : commands) {
-            Stream<String> words =
-                    Stream.of(command.split(" "))
-                            .map(
-                                    word ->
-                                            word.endsWith(".backup")
-                                                    ? node.folder().resolve(word).toString()
-                                                    : word);
+            Stream<String> words = Stream.of(command.split(" "));
             Cli.Result result =
                     Cli.run(Stream.concat(words, Stream.of(data(node))).toArray(String[]::new));
             assertThat(result.status()).as(result.text()).isZero();
         }
+    }
+
+    /** Runs the printed preview, and then the command that the preview prints. */
+    private static void recover(NodeProcess node) {
+        assertThat(doctor(node).text()).contains("`pharos cluster recover`");
+        runCommands(Cli.run("cluster", "recover", data(node)).text(), node);
     }
 
     private static void restartEmpty(NodeProcess node) {
