@@ -37,6 +37,11 @@ record Membership(
         NavigableMap<NodeId, NodeAddress> known,
         int level) {
     Optional<MembershipChange> next() {
+        // A leader notices a lost majority late. A change would never be committed then, and the
+        // new voter would hide the loss.
+        if (voters.stream().filter(observation::reaches).count() <= voters.size() / 2) {
+            return Optional.empty();
+        }
         return newcomers()
                 .filter(this::isWaiting)
                 .filter(seed -> levelObstacle(seed).isEmpty())
