@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
 
-/** What can happen to a healthy cluster of three or five nodes. */
+/** An event that can happen to a healthy cluster of three or five nodes. */
 enum Event {
     SHRINK(Event::shrink),
     NEW_ADDRESS(life -> move(life, life.pick(1))),

@@ -19,7 +19,7 @@ record Plan(
         Beginning beginning,
         List<Event> events) {
 
-    /** What the node list holds. */
+    /** The kind of entries in the node list. */
     enum NodeList {
         ADDRESSES,
         HOST_NAMES,

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
- * What a node tells the other nodes about its database server.
+ * A node's report to the other nodes about its database server.
  *
  * @param primary the newest primary that the node knows
  * @param position the last change that the node serves

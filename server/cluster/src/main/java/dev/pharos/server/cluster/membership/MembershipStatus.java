@@ -179,7 +179,7 @@ public record MembershipStatus(
                 .isPresent();
     }
 
-    /** Returns the remedies for those of the members that are running, but unreachable. */
+    /** Returns the remedies for the given members that are running but unreachable. */
     Optional<Phrase> specialRemedies(List<NodeId> members) {
         return new ClusterFindings(observation)
                 .specialRemedies(

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What a node with data contributes to the recovery of its cluster.
+ * The state of a remaining node, as the recovery of its cluster needs it.
  *
  * @param voters the voting members according to the node's log
  * @param lost the names of the voters that the node does not reach, by their ids

@@ -13,7 +13,7 @@ public interface HttpProbe {
     HttpProbe NONE = _ -> Optional.empty();
 
     /**
-     * What a node says about itself.
+     * The mode and the id of a node.
      *
      * @param id the id of the node, or empty if its release does not tell the id
      */

@@ -3,7 +3,7 @@ package dev.pharos.server.cluster.report;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeAddress;
 
-/** What else is known about a listed node that has no working connection with this node. */
+/** A sign that a listed node is running, although it has no working connection with this node. */
 public sealed interface Sighting {
     /** Returns the text that replaces the error of the connection in messages. */
     Phrase phrase();

@@ -30,7 +30,7 @@ final class StoppedPeers {
         stoppedMillis.remove(node);
     }
 
-    /** Forgets the stop if another node has heard from the node since then. */
+    /** Counts the node as running if another node has heard from it after its stop. */
     synchronized void heardElsewhere(NodeId node, long atMillis) {
         Long stopped = stoppedMillis.get(node);
         if (stopped != null && atMillis - stopped > IN_TRANSIT.toMillis()) {

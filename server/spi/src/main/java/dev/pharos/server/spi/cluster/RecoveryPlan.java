@@ -3,7 +3,7 @@ package dev.pharos.server.spi.cluster;
 import java.util.List;
 
 /**
- * What the recovery of a cluster that has lost its majority keeps and gives up.
+ * The nodes and the data that the recovery of a cluster keeps and gives up.
  *
  * @param source the remaining node with the newest Raft log, which becomes the log of the cluster
  * @param remaining the nodes that have data, including {@code source}

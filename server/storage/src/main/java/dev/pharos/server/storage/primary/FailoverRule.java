@@ -193,7 +193,7 @@ record FailoverRule(
         return new Verdict.FailOver(server, false);
     }
 
-    /** Whoever has moved the only address has chosen the server, so missing nodes do not count. */
+    /** The move of the only address has chosen the server, so missing nodes do not count. */
     private Verdict followAddress(ServerState server, Primary newest) {
         if (!isBehind(server, newest)) {
             return new Verdict.FailOver(server, false);

@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * What one address of the database leads to.
+ * The state of the server at one address of the database.
  *
  * @param address the index of the address
  * @param recorded the primary that the tables of this server name

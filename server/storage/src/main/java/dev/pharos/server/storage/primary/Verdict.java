@@ -2,7 +2,7 @@ package dev.pharos.server.storage.primary;
 
 import dev.pharos.core.model.Phrase;
 
-/** What the {@link FailoverRule} says about one server. */
+/** The decision of the {@link FailoverRule} about one server. */
 sealed interface Verdict {
     ServerState server();
 
