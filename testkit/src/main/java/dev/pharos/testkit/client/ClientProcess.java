@@ -227,6 +227,13 @@ public final class ClientProcess implements AutoCloseable {
                 .isPresent();
     }
 
+    /**
+     * Waits for the next notification of a listener. Returns its content, or empty for a removal.
+     */
+    public Optional<String> nextContent(String dataId) {
+        return expect("config " + dataId, _ -> true, release.notifiesWithin()).find("content");
+    }
+
     /** Waits until the listener is notified that the configuration was removed. */
     public void expectRemoved(String dataId) {
         expect(

@@ -39,6 +39,7 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.agent.AgentService;
 import dev.pharos.server.service.asset.AssetService;
 import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.Holds;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.EditRules;
@@ -150,7 +151,8 @@ final class PushChannelFixture implements AutoCloseable {
                                 configWriter,
                                 new EditRules(configValidator, configStateMachine, Layouts.NONE),
                                 new LevelGate(MemberLevels.ALONE, state)),
-                        dispatcher);
+                        dispatcher,
+                        Holds.NONE);
         InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         sender =
                 new UdpSender(

@@ -44,7 +44,8 @@ final class HurriedNode implements AutoCloseable {
     void restore(Path backup, RestorePolicy policy) throws IOException {
         try (DataFolder folder = DataFolder.open(data)) {
             // The name of that folder has the second, in which another restore may follow.
-            FileUtils.delete(BackupRestorer.restoreTo(folder, backup, true, policy).orElseThrow());
+            FileUtils.delete(
+                    BackupRestorer.restoreTo(folder, backup, true, false, policy).orElseThrow());
         }
     }
 

@@ -61,6 +61,9 @@ public record FeatureLevel(int number, Phrase features) {
     public static final FeatureLevel ROLL_CALLS =
             new FeatureLevel(7, new Phrase("roll calls of providers"));
 
+    public static final FeatureLevel HOLDS =
+            new FeatureLevel(7, new Phrase("holds on configurations"));
+
     /** The level of this release. */
     public static final FeatureLevel CURRENT = ROLL_CALLS;
 

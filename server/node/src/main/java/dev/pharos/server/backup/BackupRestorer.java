@@ -1,12 +1,14 @@
 package dev.pharos.server.backup;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.InitialState;
 import dev.pharos.server.cluster.raft.snapshot.BackupFile;
 import dev.pharos.server.cluster.raft.snapshot.NodeSnapshotSource;
 import dev.pharos.server.cluster.raft.snapshot.StateSnapshotFile;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.folder.StoreBeginningFile;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.storage.RestorePolicy;
 import java.io.IOException;
@@ -42,12 +44,13 @@ public final class BackupRestorer {
      * Restores the backup as the initial state of a new Raft group, whose only member is this node.
      *
      * @param force whether to move existing data into a subfolder, instead of failing
+     * @param isLoss whether the backup replaces lost data, so that the node holds newer contents
      * @param policy what the next start does if the node's database differs from the backup
      * @return the subfolder with the previous data, if there was any
      * @throws IOException if the backup cannot be restored
      */
     public static Optional<Path> restoreTo(
-            DataFolder folder, Path backup, boolean force, RestorePolicy policy)
+            DataFolder folder, Path backup, boolean force, boolean isLoss, RestorePolicy policy)
             throws IOException {
         if (folder.hasData() && !force) {
             throw new PhrasedException(
@@ -65,9 +68,7 @@ public final class BackupRestorer {
                 id,
                 into -> {
                     List<String> files = BackupFile.unpack(backup, into).files();
-                    if (policy == RestorePolicy.KEEP) {
-                        dropUsers(into);
-                    }
+                    dropParts(into, policy);
                     NodeSnapshotSource.countContents(into);
                     return files;
                 });
@@ -76,6 +77,9 @@ public final class BackupRestorer {
         Optional<Path> aside = moveAside(folder.path());
         Files.move(fresh.resolve(folder.log().getFileName()), folder.log());
         folder.setNodeId(id);
+        if (isLoss) {
+            new StoreBeginningFile(folder.path()).markRestored();
+        }
         new PendingRestore(folder.path(), policy, backup.toAbsolutePath().toString()).write();
         FileUtils.delete(fresh);
         FileUtils.sync(folder.path());
@@ -83,14 +87,21 @@ public final class BackupRestorer {
     }
 
     /**
-     * Removes the users and permissions from an unpacked backup, so that the node uses only the
-     * accounts in the database. This prevents a deleted user or an old password from working again
-     * after the restore.
+     * Removes the holds from an unpacked backup, because they describe the listeners of that time.
+     * With {@link RestorePolicy#KEEP}, this method also removes the users and permissions, so that
+     * the node uses only the accounts in the database. This prevents a deleted user or an old
+     * password from working again after the restore.
      */
-    private static void dropUsers(Path unpacked) throws IOException {
+    private static void dropParts(Path unpacked, RestorePolicy policy) throws IOException {
         Path state = unpacked.resolve(StateSnapshotFile.NAME);
         Path whole = Files.move(state, unpacked.resolve(StateSnapshotFile.NAME + ".whole"));
-        new StateSnapshotFile(whole).copyWithoutUsers(state);
+        new StateSnapshotFile(whole)
+                .copyWithout(
+                        part ->
+                                Subjects.isHold(part)
+                                        || (policy == RestorePolicy.KEEP
+                                                && Subjects.isUserOrPermission(part)),
+                        state);
         FileUtils.sync(state);
         Files.delete(whole);
     }

@@ -242,6 +242,7 @@ public final class DataFolder implements AutoCloseable {
             return stored.get();
         }
         String id = newId(random);
+        new StoreBeginningFile(path).markEmpty();
         // Creates and syncs the folder of the Raft log first, and writes the node id afterwards. A
         // node id without that folder then always means data loss, and never an interrupted first
         // start.

@@ -9,6 +9,7 @@ import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
 import dev.pharos.server.cluster.replication.ReplicationSettings;
 import dev.pharos.server.push.PushSettings;
+import dev.pharos.server.service.hold.StoreKnowledge;
 import dev.pharos.server.service.lock.LockService;
 import dev.pharos.server.service.naming.PatternSubscriptionService;
 import dev.pharos.server.service.retention.RetentionJob;
@@ -855,6 +856,16 @@ public final class SettingKeys {
                             Unit.d,
                             "1d..36500d"),
                     "How long the history of configurations is kept.");
+    public static final SettingKey<Duration> HOLD_TIME =
+            CONFIGURATIONS.equal(
+                    SettingKey.duration(
+                            "pharos.config.hold-time",
+                            StoreKnowledge.STANDARD_HOLD_TIME,
+                            Unit.h,
+                            "0s..30d"),
+                    "How long a new or restored store holds a configuration of which a"
+                            + " running application may have the last copy. The time is counted"
+                            + " from the first start of the store. 0 turns holds off.");
     public static final SettingKey<Integer> HISTORY_VERSIONS =
             CONFIGURATIONS.equal(
                     SettingKey.integer(

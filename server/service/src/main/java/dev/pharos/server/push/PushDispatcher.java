@@ -36,6 +36,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -100,6 +101,7 @@ public final class PushDispatcher {
     private final LongAdder serviceChanges = new LongAdder();
 
     private volatile boolean pushing = true;
+    private volatile BiPredicate<ConfigKey, PushChannel> isHeld = (_, _) -> false;
 
     /** The number of client requests that are queued for the dispatcher's thread. */
     private final AtomicInteger waiting = new AtomicInteger();
@@ -215,6 +217,11 @@ public final class PushDispatcher {
         pushing = isWanted;
     }
 
+    /** Sets the test for the listeners that must not be notified. The test must not block. */
+    public void setHeldListeners(BiPredicate<ConfigKey, PushChannel> test) {
+        isHeld = test;
+    }
+
     /**
      * Makes {@code channel} a listener of a configuration. Repeating the call uses no more memory,
      * so a repeated call succeeds even when the memory limit is reached.
@@ -305,7 +312,7 @@ public final class PushDispatcher {
                 () -> {
                     WatchedConfig watched = configs.get(key);
                     if (watched != null) {
-                        watched.changed(key, sinceNanos);
+                        watched.changed(key, sinceNanos, isHeld);
                     }
                 });
     }

@@ -6,6 +6,7 @@ import dev.pharos.server.spi.client.PushChannel;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 /** A configuration with its listeners. Use it only on the dispatcher's loop. */
 final class WatchedConfig implements PushRetries.Watched {
@@ -36,8 +37,12 @@ final class WatchedConfig implements PushRetries.Watched {
         return List.copyOf(watchers);
     }
 
-    void changed(ConfigKey key, long sinceNanos) {
-        List.copyOf(watchers).forEach(channel -> push(key, sinceNanos, channel));
+    void changed(ConfigKey key, long sinceNanos, BiPredicate<ConfigKey, PushChannel> isHeld) {
+        for (PushChannel channel : List.copyOf(watchers)) {
+            if (!isHeld.test(key, channel)) {
+                push(key, sinceNanos, channel);
+            }
+        }
     }
 
     private void push(ConfigKey key, long sinceNanos, PushChannel channel) {

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -89,6 +90,7 @@ public final class ConfigStateMachine implements ConfigReplica {
     private volatile long historySize;
     private volatile Map<Capacity.Scope, Capacity> capacities = Map.of();
     private volatile boolean announcing = true;
+    private volatile Consumer<ConfigView> onReplaced = _ -> {};
     private volatile CatchUpStatus catchUp = CatchUpStatus.CAUGHT_UP;
 
     public ConfigStateMachine(
@@ -113,6 +115,14 @@ public final class ConfigStateMachine implements ConfigReplica {
                     history.size(),
                     namespaces.size());
         }
+    }
+
+    /**
+     * Sets the listener that gets the former view whenever a content changes or is removed. The
+     * listener runs before clients are notified, and must not block.
+     */
+    public void setReplacedListener(Consumer<ConfigView> listener) {
+        onReplaced = listener;
     }
 
     /** Sets the status that reports whether the local state is up to date. */
@@ -376,6 +386,7 @@ public final class ConfigStateMachine implements ConfigReplica {
                         ? now.filter(before.get()::hasSameContent).isPresent()
                         : now.isEmpty();
         if (announcing && !isSame) {
+            before.ifPresent(onReplaced);
             dispatcher.changed(key);
             boolean existed = before.flatMap(ConfigView::formal).isPresent();
             boolean exists = now.flatMap(ConfigView::formal).isPresent();

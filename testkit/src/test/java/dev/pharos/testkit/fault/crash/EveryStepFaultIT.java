@@ -99,7 +99,11 @@ final class EveryStepFaultIT {
         Path folder = temp.resolve("restored");
         try (DataFolder data = DataFolder.open(folder)) {
             BackupRestorer.restoreTo(
-                    data, backup.resolveSibling(RecordedProcess.FIRST), false, RestorePolicy.STOP);
+                    data,
+                    backup.resolveSibling(RecordedProcess.FIRST),
+                    false,
+                    true,
+                    RestorePolicy.STOP);
         }
         try (DurableNodeRun durableNodeRun = new DurableNodeRun(folder)) {
             return durableNodeRun.values();
@@ -165,6 +169,7 @@ final class EveryStepFaultIT {
                 BackupRestorer.restoreTo(
                         data,
                         backup.resolveSibling(RecordedProcess.FIRST),
+                        true,
                         true,
                         RestorePolicy.STOP);
             }

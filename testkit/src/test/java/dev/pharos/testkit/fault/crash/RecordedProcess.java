@@ -51,7 +51,8 @@ final class RecordedProcess {
         report(RESTORING);
         Files.copy(backup, backup.resolveSibling(FIRST));
         try (DataFolder now = DataFolder.open(folder)) {
-            BackupRestorer.restoreTo(now, backup.resolveSibling(FIRST), true, RestorePolicy.STOP);
+            BackupRestorer.restoreTo(
+                    now, backup.resolveSibling(FIRST), true, false, RestorePolicy.STOP);
         }
         report(RESTORED);
         try (DurableNodeRun now = new DurableNodeRun(folder)) {

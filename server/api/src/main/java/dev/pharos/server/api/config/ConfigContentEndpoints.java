@@ -24,20 +24,32 @@ import dev.pharos.server.api.response.Results;
 import dev.pharos.server.api.response.ResultsV1;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.EncodedValue;
 import java.net.URLEncoder;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Serves the content of a configuration to HTTP clients. A client that matches a gray release gets
  * the content of that release.
  */
-public record ConfigContentEndpoints(ConfigService configs) implements Endpoints {
+public record ConfigContentEndpoints(NodeRuntime runtime, ConfigService configs)
+        implements Endpoints {
+    /**
+     * The Node.js SDK repeats a refused read without a pause for 5 s, and then uses its snapshot.
+     */
+    private static final Duration NODE_JS_PAUSE = Duration.ofSeconds(1);
+
+    private static final String NODE_JS_AGENT = "nodejs-";
+
     /**
      * The date format of HTTP headers. Java's RFC 1123 format is not used because it writes days 1
      * to 9 with one digit, which HTTP clients reject.
@@ -65,7 +77,7 @@ public record ConfigContentEndpoints(ConfigService configs) implements Endpoints
                 get(USER, "Returns the content of a configuration as text")
                         .at("/v1/cs/configs")
                         .takes(KEY, READER)
-                        .immediate(this::readV1),
+                        .async(this::readV1OrPause),
                 get(USER, "Returns the content of a configuration")
                         .at("/v2/cs/config")
                         .takes(KEY, READER)
@@ -74,6 +86,17 @@ public record ConfigContentEndpoints(ConfigService configs) implements Endpoints
                         .at("/v3/client/cs/config")
                         .takes(KEY, CLIENT_TAG)
                         .immediate(this::readV3));
+    }
+
+    /** Serves a read. If the configuration is lost, a Node.js client first waits for a moment. */
+    private CompletionStage<HttpResponse> readV1OrPause(Request request) {
+        if (!request.caller().agent().startsWith(NODE_JS_AGENT)
+                || !configs.listeners().holds().isLost(request.get(KEY))) {
+            return CompletableFuture.completedStage(readV1(request));
+        }
+        var paused = new CompletableFuture<Request>();
+        runtime.afterAbout(NODE_JS_PAUSE, runtime.tasks(), () -> paused.complete(request));
+        return paused.thenApply(this::readV1);
     }
 
     private HttpResponse readV1(Request request) {

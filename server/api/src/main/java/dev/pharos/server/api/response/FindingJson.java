@@ -24,7 +24,7 @@ public final class FindingJson {
         Impact impact = finding.kind().impact();
         json.text("name", finding.name());
         writeTexts(json, finding, Phrase::english);
-        if (impact == Impact.INSECURE) {
+        if (impact == Impact.INSECURE || impact == Impact.LOSS_AHEAD) {
             json.flag("urgent", true);
         }
         if (impact == Impact.NO_WRITES || impact == Impact.UNREACHABLE) {

@@ -67,7 +67,8 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
         call.client().delayFetched(key);
         ConfigReader reader = reader(call, tag);
         Optional<ConfigView.SelectedVersion> found = configs.select(call.caller(), key, reader);
-        if (tag.isEmpty()) {
+        // A held listener keeps its content, even if its application reads the stored content.
+        if (tag.isEmpty() && !configs.listeners().holds().isHeld(key, call.client().md5(key))) {
             String md5 = found.map(one -> one.content().md5()).orElse(ConfigContent.NO_MD5);
             call.client().fetched(key, md5);
         }

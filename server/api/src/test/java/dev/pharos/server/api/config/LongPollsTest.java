@@ -28,6 +28,7 @@ import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.Holds;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
@@ -95,7 +96,8 @@ final class LongPollsTest {
                                                     runtime, StateSettings.STANDARD, dispatcher),
                                             stateMachine,
                                             List.of()))),
-                    dispatcher);
+                    dispatcher,
+                    Holds.NONE);
     private Optional<Fault> unreadyReason = Optional.empty();
     private final LongPolls polls = new LongPolls(runtime, configs, () -> unreadyReason);
 

@@ -31,6 +31,7 @@ import dev.pharos.server.service.agent.AgentCard.Registration;
 import dev.pharos.server.service.agent.AgentName;
 import dev.pharos.server.service.agent.AgentService;
 import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.Holds;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.EditRules;
@@ -115,7 +116,8 @@ final class VersionStoreTest {
                                         writer,
                                         new EditRules(validator, configs, Layouts.NONE),
                                         gate),
-                                dispatcher));
+                                dispatcher,
+                                Holds.NONE));
         var names = new NamingValidator(1000);
         var namingWriter =
                 new NamingWriter(

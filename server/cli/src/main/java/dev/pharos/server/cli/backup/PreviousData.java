@@ -1,10 +1,14 @@
 package dev.pharos.server.cli.backup;
 
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.hold.HoldState;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.bootstrap.storage.ConfigCopyFile;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cluster.raft.snapshot.NodeSnapshotSource;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
+import dev.pharos.server.storage.LocalCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
@@ -26,6 +30,28 @@ record PreviousData(DataFolder folder, OutputFormat format) {
                                             + " compared with the backup: {reason}")
                             .with("reason", Phrase.messageOf(damaged)));
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns whether the data was lost before the restore. That includes a node that has come back
+     * empty, and has run until the restore. Otherwise the restore is a deliberate step back.
+     *
+     * @param state the result of {@link #load}
+     */
+    boolean isLost(Optional<StateSnapshot> state) {
+        if (state.isEmpty() || state.get().of(HoldState.SUBJECT).hasOpenHolds()) {
+            return true;
+        }
+        try {
+            ConfigState.Snapshot configs =
+                    new ConfigCopyFile(folder.path())
+                            .load()
+                            .map(LocalCopy.Saved::state)
+                            .orElse(state.get().configs());
+            return configs.views().isEmpty() && configs.counters().revision() == 0;
+        } catch (IOException _) {
+            return true;
         }
     }
 

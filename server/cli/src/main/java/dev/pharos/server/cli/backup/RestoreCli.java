@@ -83,7 +83,8 @@ public final class RestoreCli implements Callable<Integer> {
                                     state.flatMap(RestoreCli::accountsIn)
                                             .orElse(backupSummary.accounts()))
                             : Optional.empty();
-            Optional<Path> aside = BackupRestorer.restoreTo(folder, file, force, policy);
+            boolean isLoss = previous.isLost(state);
+            Optional<Path> aside = BackupRestorer.restoreTo(folder, file, force, isLoss, policy);
             if (dropped.isPresent()) {
                 new CommonAccountsFile(DataFolder.commonAccounts(folder.path()))
                         .dropped()
@@ -100,6 +101,16 @@ public final class RestoreCli implements Callable<Integer> {
                             format.note(
                                     new Phrase("the previous data is in {folder}")
                                             .with("folder", old)));
+            format.note(
+                    isLoss
+                            ? new Phrase(
+                                    "running applications keep the contents that are"
+                                            + " newer than the backup. After the start, run"
+                                            + " `pharos config recover` to bring these contents"
+                                            + " back")
+                            : new Phrase(
+                                    "after the start, running applications get the"
+                                            + " contents of the backup"));
             if (policy == RestorePolicy.REPLACE) {
                 format.note(
                         new Phrase(

@@ -21,7 +21,8 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
                             ReviewCodec.create(),
                             EncryptionCodec.create(),
                             WebhookCodec.create(),
-                            LinkCodec.create()));
+                            LinkCodec.create(),
+                            HoldCodec.create()));
 
     private static final int NUMBERS = 256;
     static final String NEWER = " (written by a newer release of Pharos)";
@@ -88,6 +89,11 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
     /** Returns whether a snapshot part contains the password of a link. */
     public static boolean isLinkPassword(ByteBuffer part) {
         return kind(part) == LinkCodec.PASSWORD;
+    }
+
+    /** Returns whether a snapshot part contains a hold. */
+    public static boolean isHold(ByteBuffer part) {
+        return kind(part) == HoldCodec.HOLD;
     }
 
     private static int kind(ByteBuffer part) {

@@ -15,6 +15,8 @@ import dev.pharos.core.config.Replacements;
 import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.encryption.EncryptionCommand;
 import dev.pharos.core.encryption.EncryptionView;
+import dev.pharos.core.hold.Hold;
+import dev.pharos.core.hold.HoldCommand;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.link.LinkCommand;
 import dev.pharos.core.link.LinkView;
@@ -69,13 +71,14 @@ final class RandomCommands {
     }
 
     Command<?> any() {
-        return switch (random.nextInt(8)) {
+        return switch (random.nextInt(9)) {
             case 0 -> config(random.nextInt(CONFIG_TYPES));
             case 1 -> service(random.nextInt(SERVICE_TYPES));
             case 2 -> access(random.nextInt(ACCESS_TYPES));
             case 3 -> webhook(random.nextInt(WEBHOOK_TYPES));
             case 4 -> encryption();
             case 6 -> link();
+            case 8 -> hold();
             case 5 -> lock(random.nextInt(LOCK_TYPES));
             default -> review(random.nextInt(REVIEW_TYPES));
         };
@@ -149,6 +152,14 @@ final class RandomCommands {
 
     private Replacements replacements() {
         return new Replacements(list(() -> new Replacements.Replacement(key(), text(), text())));
+    }
+
+    private HoldCommand hold() {
+        return switch (random.nextInt(3)) {
+            case 0 -> new HoldCommand.Add(list(() -> Hold.of(key(), text())));
+            case 1 -> new HoldCommand.Remove(list(this::key));
+            default -> new HoldCommand.Release(list(this::key));
+        };
     }
 
     private EncryptionCommand encryption() {

@@ -248,7 +248,7 @@ public final class HttpApis {
         return Operation.of(
                 "Configurations",
                 new ConfigWriteEndpoints(configs),
-                new ConfigContentEndpoints(configs),
+                new ConfigContentEndpoints(node.runtime(), configs),
                 new LongPolls(runtime, configs, node.readiness()),
                 new ConfigReadEndpoints(configs, bodies),
                 new GrayListEndpoints(services.configs()),

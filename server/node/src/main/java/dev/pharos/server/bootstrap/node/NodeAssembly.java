@@ -128,6 +128,7 @@ public final class NodeAssembly implements AutoCloseable {
             // readiness probes, which must not succeed before the rest has started.
             node.state().naming().start();
             startJobs(payloads);
+            new HoldFeature(node).start();
             udp.start();
             locks.start();
             node.onClose(locks::close);

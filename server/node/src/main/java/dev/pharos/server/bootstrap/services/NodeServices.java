@@ -2,6 +2,7 @@ package dev.pharos.server.bootstrap.services;
 
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.config.ContentMapping;
+import dev.pharos.core.hold.HoldState;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.NamingValidator;
@@ -14,6 +15,8 @@ import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.CommandWriter;
+import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.agent.AgentService;
 import dev.pharos.server.service.asset.AssetService;
 import dev.pharos.server.service.config.ConfigService;
@@ -24,6 +27,9 @@ import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.namespace.CapacityService;
 import dev.pharos.server.service.config.namespace.NamespaceService;
+import dev.pharos.server.service.hold.HeldConfigs;
+import dev.pharos.server.service.hold.HoldService;
+import dev.pharos.server.service.hold.StoreKnowledge;
 import dev.pharos.server.service.mcp.McpService;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
@@ -50,6 +56,7 @@ public record NodeServices(
         SubscriptionService subscriptions,
         NamingSettingsService settings,
         ConfigService configs,
+        HoldService holds,
         VersionStore versions,
         PatternSubscriptionService<ServiceName> servicePatterns,
         PatternSubscriptionService<ConfigKey> configPatterns,
@@ -94,7 +101,12 @@ public record NodeServices(
         EditRules rules = new EditRules(configValidator, configState, JsonLayouts.ALL);
         memory.addCheck(new InternalConfigCheck(rules.internal(), memory.findings())::check);
         ConfigEditor editor = new ConfigEditor(runtime, configLog, rules, gate);
-        ConfigService configService = new ConfigService(editor, dispatcher);
+        var held =
+                new HeldConfigs(
+                        new StoreKnowledge(runtime, configState, components.holdTime()),
+                        stateMachines.of(HoldState.SUBJECT),
+                        configValidator);
+        ConfigService configService = new ConfigService(editor, dispatcher, held);
         NamespaceService namespaces = new NamespaceService(runtime, configLog, configState, naming);
         NamingWriter writer =
                 new NamingWriter(
@@ -118,6 +130,8 @@ public record NodeServices(
                 new SubscriptionService(validator, instances, dispatcher),
                 new NamingSettingsService(writer, naming),
                 configService,
+                new HoldService(
+                        held, new CommandWriter(durable, access, new DecisionLog("config"))),
                 new VersionStore(runtime, configService),
                 PatternSubscriptionService.ofServices(
                         access, dispatcher, naming, components.servicePatterns()),

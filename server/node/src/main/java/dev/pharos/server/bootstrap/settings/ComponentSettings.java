@@ -170,6 +170,10 @@ public record ComponentSettings(Settings settings) {
                 settings.of(SettingKeys.HISTORY_VERSIONS));
     }
 
+    public Duration holdTime() {
+        return settings.of(SettingKeys.HOLD_TIME);
+    }
+
     public InstanceOverride.Retention overrideRetention() {
         Duration shortLived =
                 settings.of(

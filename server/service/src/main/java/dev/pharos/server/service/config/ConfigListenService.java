@@ -26,27 +26,34 @@ import java.util.stream.Collectors;
  * The class is thread-safe and never blocks.
  */
 public record ConfigListenService(
-        ConfigLog log, ConfigStateMachine stateMachine, PushDispatcher dispatcher) {
+        ConfigLog log, ConfigStateMachine stateMachine, PushDispatcher dispatcher, Holds holds) {
     /**
      * Returns the configurations whose content differs from the client's version, including removed
      * configurations.
      *
      * <p>The client may have got a newer version from another node, and must not be sent back to an
      * older version. So if the client has a version that this node does not know, this node first
-     * catches up with the cluster. If that is not possible, the stage fails.
+     * catches up with the cluster. If that is not possible, the stage fails. If the version is
+     * still unknown afterwards, the configuration may be {@linkplain Holds held}.
      */
     public CompletionStage<List<ListenedConfig>> findChanged(
             Caller caller, List<ListenedConfig> requested, ConfigReader reader) {
         stateMachine.requireCaughtUp();
-        List<ListenedConfig> held = readable(caller, requested);
-        List<ListenedConfig> changed = findDiffering(held, reader);
+        List<ListenedConfig> listened = readable(caller, requested);
+        List<ListenedConfig> changed = findDiffering(listened, reader);
         return changed.stream().allMatch(this::isFormerVersion)
                 ? CompletableFuture.completedStage(changed)
                 : log.barrier(Deadline.CLIENT)
                         .exceptionallyCompose(
                                 failure ->
-                                        ignoreBarrierFailure(failure, findDiffering(held, reader)))
-                        .thenApply(_ -> findDiffering(held, reader));
+                                        ignoreBarrierFailure(
+                                                failure, findDiffering(listened, reader)))
+                        .thenApply(_ -> holdUnknown(findDiffering(listened, reader), reader));
+    }
+
+    private List<ListenedConfig> holdUnknown(List<ListenedConfig> changed, ConfigReader reader) {
+        changed.forEach(one -> holds.offer(one.key(), one.md5()));
+        return findDiffering(changed, reader);
     }
 
     /**
@@ -76,32 +83,36 @@ public record ConfigListenService(
                 : CompletableFuture.failedStage(failure);
     }
 
-    private List<ListenedConfig> findDiffering(List<ListenedConfig> held, ConfigReader reader) {
-        return held.stream().filter(one -> differs(one, reader)).toList();
+    private List<ListenedConfig> findDiffering(List<ListenedConfig> listened, ConfigReader reader) {
+        return listened.stream().filter(one -> differs(one, reader)).toList();
     }
 
     /**
-     * Returns whether the client should fetch the configuration again. Returns false if this node
-     * cannot decrypt the content, because the client would otherwise retry the failing fetch
-     * forever.
+     * Returns whether the client should fetch the configuration again. Returns false if the fetch
+     * would fail, because the client would retry it forever. A fetch fails if this node cannot
+     * decrypt the content, or if the configuration is lost.
      */
-    private boolean differs(ListenedConfig held, ConfigReader reader) {
-        ConfigView view = stateMachine.view(held.key()).orElse(null);
+    private boolean differs(ListenedConfig listened, ConfigReader reader) {
+        ConfigView view = stateMachine.view(listened.key()).orElse(null);
         ConfigView.SelectedVersion selected =
                 view == null ? null : view.select(reader).orElse(null);
-        return selected == null
-                ? !held.md5().equals(ConfigContent.NO_MD5)
-                : selected.content().isReadable() && !selected.content().md5().equals(held.md5());
+        boolean isDifferent =
+                selected == null
+                        ? !listened.md5().equals(ConfigContent.NO_MD5)
+                                && !holds.isLost(listened.key())
+                        : selected.content().isReadable()
+                                && !selected.content().md5().equals(listened.md5());
+        return isDifferent && !holds.isHeld(listened.key(), listened.md5());
     }
 
     /**
      * Returns whether the version that the client has is in the history of the configuration.
      * Returns false while this node is not sure whether the configuration exists.
      */
-    private boolean isFormerVersion(ListenedConfig held) {
-        return !stateMachine.mayBeMissing(held.key())
-                && stateMachine.history(held.key()).stream()
-                        .anyMatch(row -> row.md5().equals(held.md5()));
+    private boolean isFormerVersion(ListenedConfig listened) {
+        return !stateMachine.mayBeMissing(listened.key())
+                && stateMachine.history(listened.key()).stream()
+                        .anyMatch(row -> row.md5().equals(listened.md5()));
     }
 
     /**

@@ -56,13 +56,13 @@ public final class ConfigService {
     private final ConfigHistoryService history;
     private final SearchCache searches;
 
-    public ConfigService(ConfigEditor editor, PushDispatcher dispatcher) {
+    public ConfigService(ConfigEditor editor, PushDispatcher dispatcher, Holds holds) {
 
         this.validator = editor.rules().validator();
         this.editor = editor;
         this.log = editor.log();
         this.stateMachine = editor.rules().stateMachine();
-        this.listeners = new ConfigListenService(log, stateMachine, dispatcher);
+        this.listeners = new ConfigListenService(log, stateMachine, dispatcher, holds);
         this.history = new ConfigHistoryService(editor.runtime(), log, stateMachine);
         this.searches = new SearchCache(stateMachine);
     }
@@ -248,7 +248,8 @@ public final class ConfigService {
     /**
      * Returns the version of a configuration that a client gets: a gray release that matches the
      * client, or else the main version. Throws an {@code Invalid} fault if the key or the tag is
-     * not valid.
+     * not valid. Throws a {@code FailedPrecondition} fault if the configuration is {@linkplain
+     * Holds#isLost lost}, because a client deletes its snapshot after "not found".
      */
     public Optional<ConfigView.SelectedVersion> select(
             Caller caller, ConfigKey key, ConfigReader reader) {
@@ -258,8 +259,21 @@ public final class ConfigService {
         if (reader.requiresTag()) {
             FaultException.throwIfPresent(reader.tag().flatMap(validator::tag));
         }
-        return stateMachine.findConclusively(
-                () -> stateMachine.view(key).flatMap(view -> view.select(reader)));
+        Optional<ConfigView.SelectedVersion> found =
+                stateMachine.findConclusively(
+                        () -> stateMachine.view(key).flatMap(view -> view.select(reader)));
+        if (found.isEmpty() && listeners.holds().isLost(key)) {
+            throw new FaultException(
+                    new Fault.FailedPrecondition(
+                            Fault.Topic.HELD,
+                            new Phrase("configuration"),
+                            key,
+                            new Phrase(
+                                    "it is held, because the store lacks it and running"
+                                            + " applications have a copy; see `pharos config"
+                                            + " recover`")));
+        }
+        return found;
     }
 
     /**

@@ -22,6 +22,7 @@ import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.Holds;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
@@ -84,7 +85,8 @@ final class RetentionJobTest {
                             new LevelGate(
                                     MemberLevels.ALONE,
                                     new StateMachines(naming, stateMachine, List.of()))),
-                    dispatcher);
+                    dispatcher,
+                    Holds.NONE);
     private final FindingRegistry findings = new FindingRegistry();
     private boolean leads = true;
     private final NamingValidator validator = new NamingValidator(1000);

@@ -4,6 +4,7 @@ import static dev.pharos.server.spi.finding.Impact.BROKEN;
 import static dev.pharos.server.spi.finding.Impact.DEGRADED;
 import static dev.pharos.server.spi.finding.Impact.INSECURE;
 import static dev.pharos.server.spi.finding.Impact.LOSS;
+import static dev.pharos.server.spi.finding.Impact.LOSS_AHEAD;
 import static dev.pharos.server.spi.finding.Impact.NO_WRITES;
 import static dev.pharos.server.spi.finding.Impact.UNREACHABLE;
 import static dev.pharos.server.spi.finding.Impact.WARNING;
@@ -944,6 +945,21 @@ public enum FindingKind {
                     + "If the former primary has changes that were not replicated, first rebuild"
                     + " it from a copy of the new primary. This finding disappears after an hour,"
                     + " or when the node restarts"),
+    CONFIGS_HELD(
+            LOSS_AHEAD,
+            CLUSTER,
+            "running applications may have the last copy of some configurations"
+                    + " ({count} in total), because this new or restored store does not know"
+                    + " their contents.\n"
+                    + "Pharos holds these configurations until {time}: it tells these"
+                    + " applications nothing. After that time, they get the store's version, or"
+                    + " lose the configuration. The held configurations are: {configs}",
+            "keep the applications running, and run `pharos config recover` to see"
+                    + " which contents they can return.\n"
+                    + "There are three ways out. `pharos config recover --apply` publishes the"
+                    + " contents of the applications. You can also publish each configuration"
+                    + " yourself. If the store is right, `pharos config recover --discard` shows"
+                    + " how to give up the copies"),
     CHANGES_LOST(
             LOSS,
             OBSERVER,

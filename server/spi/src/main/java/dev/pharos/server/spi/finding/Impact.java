@@ -6,6 +6,9 @@ public enum Impact {
     NO_WRITES,
     /** The cluster may accept callers that it should refuse. */
     INSECURE,
+    /** Data will be lost unless an operator acts in time. */
+    LOSS_AHEAD,
+
     /** A node cannot be reached, or cannot work with the other nodes. */
     UNREACHABLE,
     /** A feature does not work, or will fail at the next restart or reconnect. */

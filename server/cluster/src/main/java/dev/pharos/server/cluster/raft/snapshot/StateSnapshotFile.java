@@ -53,16 +53,8 @@ public record StateSnapshotFile(Path file, Subjects subjects) {
         return found.get();
     }
 
-    /**
-     * Writes a copy without users and permissions. The token signing key and the audit trail are
-     * kept. The caller must sync the copy to disk.
-     */
-    public void copyWithoutUsers(Path to) throws IOException {
-        copyWithout(Subjects::isUserOrPermission, to);
-    }
-
     /** Writes a copy without the parts that match. The caller must sync the copy to disk. */
-    void copyWithout(Predicate<ByteBuffer> isLeftOut, Path to) throws IOException {
+    public void copyWithout(Predicate<ByteBuffer> isLeftOut, Path to) throws IOException {
         new ChecksummedFile(to, KIND).write(parts -> read(part -> copy(part, isLeftOut, parts)));
     }
 

@@ -1,0 +1,36 @@
+package dev.pharos.server.cluster.codec;
+
+import dev.pharos.core.hold.Hold;
+import dev.pharos.core.hold.HoldCommand;
+import dev.pharos.core.hold.HoldCommand.Add;
+import dev.pharos.core.hold.HoldCommand.Release;
+import dev.pharos.core.hold.HoldCommand.Remove;
+import dev.pharos.core.hold.HoldState;
+import dev.pharos.core.hold.HoldView;
+import java.util.List;
+import java.util.Set;
+
+/** Binary format of holds. */
+final class HoldCodec {
+    static final int HOLD = 32;
+
+    private HoldCodec() {}
+
+    static SubjectCodec<HoldCommand, HoldView> create() {
+        SubjectCodec<HoldCommand, HoldView> codec = new SubjectCodec<>(HoldState.SUBJECT);
+        codec.parts(HOLD, view -> view.holds().values(), HoldCodec::hold, HoldView::with);
+
+        Variants<HoldCommand> all = codec.commands();
+        all.add(121, Add.class, io -> new Add(io.list(Add::holds, HoldCodec::hold)));
+        all.add(122, Remove.class, io -> new Remove(io.list(Remove::keys, ConfigFields.KEY)));
+        all.add(123, Release.class, io -> new Release(io.list(Release::keys, ConfigFields.KEY)));
+        return codec;
+    }
+
+    private static Hold hold(Fields<Hold> io) {
+        return new Hold(
+                io.field(Hold::key, ConfigFields.KEY),
+                Set.copyOf(io.list(hold -> List.copyOf(hold.md5s()), Format.TEXT)),
+                io.flag(Hold::isReleased));
+    }
+}

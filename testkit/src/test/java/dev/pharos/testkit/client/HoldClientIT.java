@@ -1,0 +1,138 @@
+package dev.pharos.testkit.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.pharos.testkit.cluster.NodeCluster;
+import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.machine.Folders;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Tests that running applications keep their configurations when all nodes come back empty. */
+final class HoldClientIT {
+    private static final Path FOLDER = Path.of("target", "clients", "holds").toAbsolutePath();
+    private static final String GROUP = "DEFAULT_GROUP";
+    private static final String CONTENT = "limit=1";
+
+    /** Some clients wait for a minute after repeated failures. */
+    private static final Duration RECONNECT = Duration.ofMinutes(2);
+
+    private static final Duration OBSERVED = Duration.ofSeconds(6);
+
+    /** The Python SDK with gRPC repeats its listen request every 5 s. */
+    private static final int REQUESTS_PER_CLIENT_MAX = 10;
+
+    private final Map<ClientRelease, ClientProcess> clients = new EnumMap<>(ClientRelease.class);
+
+    @AfterEach
+    void stopClients() {
+        clients.values().forEach(ClientProcess::kill);
+    }
+
+    @Test
+    void javaApplicationsKeepTheirConfigurations() throws IOException {
+        try (NodeProcess node = NodeProcess.start(FOLDER.resolve("java"))) {
+            outliveALoss(List.of(node), List.of(ClientRelease.NACOS_1_4, ClientRelease.NACOS_2_5));
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(
+            named = "tests.clients",
+            matches = "true",
+            disabledReason = "only with --clients")
+    void applicationsOfAllLanguagesKeepTheirConfigurationsOnThreeNodes() throws IOException {
+        try (NodeCluster cluster = NodeCluster.start(FOLDER.resolve("all"), 3)) {
+            outliveALoss(
+                    cluster.nodes(),
+                    List.of(
+                            ClientRelease.NACOS_1_4,
+                            ClientRelease.NACOS_2_5,
+                            ClientRelease.NACOS_3_1,
+                            ClientRelease.GO_1_1,
+                            ClientRelease.GO_2_3,
+                            ClientRelease.PYTHON_2_0,
+                            ClientRelease.PYTHON_3_2,
+                            ClientRelease.NPM));
+        }
+    }
+
+    private void outliveALoss(List<NodeProcess> nodes, List<ClientRelease> sdks)
+            throws IOException {
+        sdks.forEach(sdk -> assumeTrue(sdk.missing().isEmpty(), () -> sdk.missing().orElseThrow()));
+        NodeProcess first = nodes.getFirst();
+        for (ClientRelease sdk : sdks) {
+            first.curl().publishUntilAccepted(GROUP, sdk.name(), CONTENT);
+            ClientProcess client =
+                    ClientProcess.start(
+                                    sdk,
+                                    ClientWorkspace.at(first.address(), first.folder(), sdk.name()))
+                            .open();
+            clients.put(sdk, client);
+            client.call("listen", "dataId", sdk.name());
+            await().until(() -> read(sdk), CONTENT::equals);
+            // The application has the content only after its listener has got it.
+            first.curl().publish(GROUP, sdk.name(), CONTENT + "0");
+            client.expectContent(sdk.name(), CONTENT + "0");
+        }
+
+        nodes.forEach(NodeProcess::kill);
+        nodes.forEach(node -> Folders.emptied(node.folder().resolve("data")));
+        nodes.parallelStream().forEach(NodeProcess::restart);
+        for (ClientRelease sdk : sdks) {
+            for (NodeProcess node : nodes) {
+                await(sdk.title())
+                        .atMost(RECONNECT)
+                        .until(
+                                () -> node.curl().tryRead(GROUP, sdk.name()).statusCode(),
+                                status -> status == 409);
+            }
+        }
+        assertThat(first.curl().tryRead(GROUP, "optional").statusCode()).isEqualTo(404);
+
+        double before = requests(first);
+        for (ClientRelease sdk : sdks) {
+            // Python 3.2 wraps its snapshot in a tuple.
+            assertThat(read(sdk)).as("the snapshot of " + sdk.title()).contains(CONTENT + "0");
+        }
+        await().pollDelay(OBSERVED).until(() -> true);
+        assertThat(requests(first) - before)
+                .as("requests")
+                .isBetween(1.0, 1.0 * sdks.size() * REQUESTS_PER_CLIENT_MAX);
+
+        for (ClientRelease sdk : sdks) {
+            nodes.getLast().curl().publishUntilAccepted(GROUP, sdk.name(), "published again");
+            assertThat(clients.get(sdk).nextContent(sdk.name()))
+                    .as(sdk.title())
+                    .contains("published again");
+        }
+    }
+
+    private String read(ClientRelease sdk) {
+        return clients.get(sdk)
+                .attempt("get", "dataId", sdk.name())
+                .find("content")
+                .orElse("nothing");
+    }
+
+    private static double requests(NodeProcess node) {
+        return node.curl()
+                .ask("GET", "/actuator/prometheus")
+                .lines()
+                .filter(
+                        line ->
+                                line.matches(
+                                        "(http|grpc)_server_requests_seconds_count.*(?i:config).*"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .sum();
+    }
+}
