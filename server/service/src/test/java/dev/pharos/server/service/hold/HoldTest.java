@@ -117,10 +117,9 @@ final class HoldTest {
     @Test
     void holdsOnANodeThatHasNoListener() {
         HeldConfigs other = heldFor(HOLD_TIME);
-        other.store().setBeganMillis(runtime.millis());
         begin();
+        other.store().setBeganMillis(runtime.millis());
         listen("last copy");
-        runtime.pass(Duration.ofMillis(1));
         assertThat(other.isLost(KEY)).isTrue();
     }
 
