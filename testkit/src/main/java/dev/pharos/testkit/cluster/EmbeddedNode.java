@@ -13,6 +13,7 @@ import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.folder.StoreBeginningFile;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
@@ -105,6 +106,7 @@ public final class EmbeddedNode implements TestNode {
                 new NodeComponents(
                         storage,
                         Optional.empty(),
+                        Optional.of(new StoreBeginningFile(folder.path())),
                         Optional.empty(),
                         AccessListener.NONE,
                         findings,

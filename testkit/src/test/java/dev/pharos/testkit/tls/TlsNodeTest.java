@@ -256,6 +256,7 @@ final class TlsNodeTest {
                                         Optional.empty()),
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         AccessListener.NONE,
                         new FindingRegistry(),
                         Optional.empty(),

@@ -31,6 +31,7 @@ import dev.pharos.server.cluster.report.StoreMark;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.files.SystemError;
 import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.folder.StoreBeginningFile;
 import dev.pharos.server.logging.AccessLog;
 import dev.pharos.server.logging.LogFiles;
 import dev.pharos.server.runtime.SystemRuntime;
@@ -115,6 +116,7 @@ final class NodeRunner implements AutoCloseable {
                     new NodeComponents(
                             store.guard(storage),
                             Optional.of(folder.ephemeralSnapshot()),
+                            Optional.of(new StoreBeginningFile(folder.path())),
                             cluster,
                             accesses(settings, logFolder),
                             findings,

@@ -8,7 +8,6 @@ import dev.pharos.server.service.hold.StoreKnowledge;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,11 +19,7 @@ record HoldFeature(NodeCore node) {
     void start() throws IOException {
         HeldConfigs held = node.services().holds().held();
         ConfigStateMachine configs = node.state().configs();
-        Optional<StoreBeginningFile> file =
-                node.components()
-                        .ephemeralSnapshot()
-                        .map(Path::getParent)
-                        .map(StoreBeginningFile::new);
+        Optional<StoreBeginningFile> file = node.components().storeBeginning();
         if (file.isPresent()) {
             boolean isTakeover = configs.revision() == 0 && !configs.configs().isEmpty();
             file.get()

@@ -66,6 +66,7 @@ final class AuditTrailTest {
                         () -> new TroubledStorage(new InMemoryHistoryStore()),
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         AccessListener.NONE,
                         new FindingRegistry(),
                         Optional.empty(),

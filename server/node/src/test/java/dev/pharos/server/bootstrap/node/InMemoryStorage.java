@@ -41,6 +41,7 @@ public record InMemoryStorage(ConfigHistoryStore historyStore) implements Durabl
                 storage,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 AccessListener.NONE,
                 findings,
                 operator,
