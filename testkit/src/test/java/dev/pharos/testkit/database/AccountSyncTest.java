@@ -7,15 +7,19 @@ import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.remedy.RunsRemedy;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -96,6 +100,41 @@ final class AccountSyncTest {
                             () ->
                                     assertThat(node.output())
                                             .contains("former state back: remove user bob"));
+        }
+    }
+
+    /**
+     * A node that has missed the creation of a user must not take the row for a change by Nacos.
+     */
+    @Test
+    @Tag("all")
+    void aUserWhoIsRemovedSoonAfterTheCreationStaysRemoved() {
+        try (NodeCluster cluster =
+                NodeCluster.start(folder, 3, NacosDatabase.clusterFlags(server))) {
+            NodeProcess leader = cluster.awaitLeader();
+            NodeProcess late = cluster.follower();
+            String data = "--data=" + leader.folder().resolve("data");
+            Supplier<List<List<String>>> rows =
+                    () -> server.rows("nacos", "SELECT username FROM users WHERE username = 'bob'");
+            addUser("ann", HASHER.hash("of-ann"), "ROLE_ADMIN");
+            await("the first sync")
+                    .until(() -> Files.exists(late.folder().resolve("data/accounts")));
+
+            late.freeze();
+            Cli.run("user", "add", "bob", data);
+            await().until(rows::get, found -> !found.isEmpty());
+            server.readOnly(true);
+            try {
+                assertThat(Cli.run("user", "remove", "bob", data).text()).contains("removed");
+                late.thaw();
+                await().during(Duration.ofSeconds(5))
+                        .until(
+                                () -> Cli.run("user", "list", data).text(),
+                                users -> !users.contains("bob"));
+            } finally {
+                server.readOnly(false);
+            }
+            await().until(rows::get, List::isEmpty);
         }
     }
 

@@ -232,6 +232,13 @@ public final class AccountSync {
             common.clear();
             common.putAll(there);
         }
+        RecentRemovals removed = RecentRemovals.since(comparedEntry, view);
+        there.forEach(
+                (item, value) -> {
+                    if (!here.containsKey(item) && removed.contains(item)) {
+                        common.put(item, value);
+                    }
+                });
         List<Change> changes = AccountItem.changes(common, here, there);
         Map<AccountItem, String> next = new HashMap<>(here);
         next.entrySet().retainAll(there.entrySet());
