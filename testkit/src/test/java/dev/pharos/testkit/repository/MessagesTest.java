@@ -57,6 +57,7 @@ final class MessagesTest {
                     "ConfigPromoteCli.java Promote from ",
                     "ConfigPromoteCli.java  to ",
                     "ConfigRemoveCli.java Remove ",
+                    "ConfigRollbackCli.java Roll back to ",
                     "ConfigSyncCli.java Sync ",
                     // These texts are contents of files, of HTTP headers or of the JSON output.
 

@@ -64,12 +64,19 @@ public record HistoryRow(
      * @param content the content that a rollback restores. This is the new content for an insert,
      *     and the previous content for an update or a delete.
      * @param metadata the metadata of that content
+     * @param hasMetadata false if the row comes from tables older than Nacos 2.5. These tables do
+     *     not record the type, the description and the tags.
      */
-    public record Body(ConfigKey key, ConfigContent content, ConfigMetadata metadata) {
+    public record Body(
+            ConfigKey key, ConfigContent content, ConfigMetadata metadata, boolean hasMetadata) {
         private static final long OVERHEAD_BYTES = 128;
 
+        public Body(ConfigKey key, ConfigContent content, ConfigMetadata metadata) {
+            this(key, content, metadata, true);
+        }
+
         public Body with(ConfigContent other) {
-            return new Body(key, other, metadata);
+            return new Body(key, other, metadata, hasMetadata);
         }
 
         /**
@@ -109,7 +116,7 @@ public record HistoryRow(
      * Returns an equal row that uses less memory. If a field has equal values in this row and in
      * {@code older}, the result reuses the object from {@code older}.
      */
-    HistoryRow sharingValuesOf(HistoryRow older) {
+    public HistoryRow sharingValuesOf(HistoryRow older) {
         return new HistoryRow(
                 number,
                 older.key,

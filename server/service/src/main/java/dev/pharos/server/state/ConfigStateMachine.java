@@ -25,6 +25,8 @@ import dev.pharos.server.spi.log.CatchUpStatus;
 import dev.pharos.server.spi.store.ConfigHistoryStore;
 import dev.pharos.server.spi.store.ConfigReplica;
 import dev.pharos.server.spi.store.Decryption;
+import dev.pharos.server.spi.store.HistoryArchive;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -285,6 +287,11 @@ public final class ConfigStateMachine implements ConfigReplica {
         return history.getOrDefault(key, List.of());
     }
 
+    /** Returns the archive, which has the rows that do not fit into memory. */
+    public Optional<HistoryArchive> historyArchive() {
+        return configHistoryStore.archive();
+    }
+
     /**
      * Returns a history row with its content and metadata. This method may block or fail in the
      * same way as {@link ConfigHistoryStore#load}.
@@ -296,8 +303,8 @@ public final class ConfigStateMachine implements ConfigReplica {
                     new Phrase("the content of history entry {number} is lost")
                             .with("number", number),
                     new Phrase(
-                            "other entries can still be read, and a backup may contain the lost"
-                                    + " content"));
+                            "other entries can still be read, and a backup may contain"
+                                    + " the lost content"));
         }
         return body.flatMap(found -> withBody(number, found));
     }
@@ -308,7 +315,20 @@ public final class ConfigStateMachine implements ConfigReplica {
         return history(body.key()).stream()
                 .filter(row -> row.number() == number)
                 .findFirst()
+                .or(() -> archived(body.key(), number))
                 .map(row -> new HistoryRow.RowWithBody(row, decrypted(body)));
+    }
+
+    private Optional<HistoryRow> archived(ConfigKey key, long number) {
+        List<HistoryRow> found = new ArrayList<>();
+        Consumer<HistoryRow> select =
+                row -> {
+                    if (row.number() == number) {
+                        found.add(row);
+                    }
+                };
+        historyArchive().ifPresent(archive -> archive.scan(key, select));
+        return found.stream().findFirst();
     }
 
     private HistoryRow.Body decrypted(HistoryRow.Body body) {

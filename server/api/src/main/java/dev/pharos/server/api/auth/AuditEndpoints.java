@@ -20,11 +20,23 @@ import java.util.List;
  * such endpoints.
  */
 public record AuditEndpoints(AuditService audit) implements Endpoints {
+    private static final Param<AuditService.Period> PERIOD =
+            Param.of(
+                    text("since")
+                            .about("the time of the oldest change, in ISO 8601 with its offset")
+                            .instant()
+                            .optional(),
+                    text("until")
+                            .about("the time of the newest change, in ISO 8601 with its offset")
+                            .instant()
+                            .optional(),
+                    AuditService.Period::new);
     private static final Param<AuditService.Filter> FILTER =
             Param.of(
                     text("user").or(""),
                     text("text").or(""),
                     text("subject").or(""),
+                    PERIOD,
                     AuditService.Filter::new);
 
     @Override
@@ -32,7 +44,7 @@ public record AuditEndpoints(AuditService audit) implements Endpoints {
         return List.of(
                 get(ADMIN, "Lists the audit trail")
                         .at("/v3/auth/audit")
-                        .takes(PAGE)
+                        .takes(PERIOD, PAGE)
                         .blocking(this::list),
                 get(USER, "Searches the audit trail. For administrators only")
                         .at("/v3/console/ops/audit")
@@ -46,8 +58,9 @@ public record AuditEndpoints(AuditService audit) implements Endpoints {
     }
 
     private HttpResponse list(Request request) {
+        var filter = new AuditService.Filter("", "", "", request.get(PERIOD));
         return Results.page(
-                Page.of(audit.changes(request.caller()), request.get(PAGE)),
+                Page.of(audit.changes(request.caller(), filter), request.get(PAGE)),
                 (json, one) ->
                         json.number("time", one.at().toEpochMilli())
                                 .text("user", one.user())

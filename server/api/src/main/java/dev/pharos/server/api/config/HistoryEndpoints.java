@@ -66,7 +66,7 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
                                 "/v3/admin/cs/history/list",
                                 "/v3/console/cs/history/list")
                         .takes(KEY, PAGE)
-                        .immediate(this::list),
+                        .blocking(this::list),
                 get(USER, "Shows a history row with its content")
                         .at(V1)
                         .takes(ROW, OPTIONAL_KEY)

@@ -10,6 +10,9 @@ import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -312,6 +315,21 @@ public final class Field<T> {
     public Field<Long> longInteger() {
         return parsed(new Phrase("a whole number"), (_, text) -> Long.valueOf(text))
                 .typed(FieldSpec.LONG);
+    }
+
+    /** Parses a time in ISO 8601 with its offset. Years before 1970 and after 9999 are refused. */
+    public Field<Instant> instant() {
+        return parsed(
+                new Phrase("a time such as 2027-01-04T10:00:00Z"), (_, text) -> instant(text));
+    }
+
+    private static @Nullable Instant instant(String text) {
+        try {
+            Instant time = OffsetDateTime.parse(text).toInstant();
+            return text.startsWith("+") || time.isBefore(Instant.EPOCH) ? null : time;
+        } catch (DateTimeParseException _) {
+            return null;
+        }
     }
 
     /** Parses a comma-separated list of integers. */

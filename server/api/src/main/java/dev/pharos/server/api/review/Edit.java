@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An edit has exactly one action. It sets fields of the configuration, or it has from, remove or
- * keep. Unknown fields are refused.
+ * An edit has exactly one action. It sets fields of the configuration, or it has from, historyId,
+ * remove or keep. Unknown fields are refused.
  *
  * <p>The node reads an edit with {@link EditsJson}, which names the wrong field in each error.
  *
@@ -30,7 +30,7 @@ public record Edit(
         Optional<String> baseMd5) {
     private static final Optional<String> NONE = Optional.empty();
     private static final Values NO_VALUES = new Values(NONE, NONE, NONE, NONE, NONE, NONE);
-    private static final Source NO_SOURCE = new Source(NONE, NONE);
+    private static final Source NO_SOURCE = new Source(NONE, NONE, NONE);
 
     /**
      * The fields to set.
@@ -46,12 +46,14 @@ public record Edit(
             Optional<String> encryptedDataKey) {}
 
     /**
-     * The configuration to copy.
+     * The configuration to copy, or the version to restore.
      *
      * @param from copies the configuration from the namespace with this id
-     * @param fromMd5 the md5 that the copied configuration must have
+     * @param historyId restores the version that the history row with this id holds
+     * @param fromMd5 the md5 that the copied or restored content must have
      */
-    public record Source(Optional<String> from, Optional<String> fromMd5) {}
+    public record Source(
+            Optional<String> from, Optional<String> historyId, Optional<String> fromMd5) {}
 
     /**
      * The body that creates or revises a change request.
@@ -69,7 +71,13 @@ public record Edit(
 
     /** Copies the configuration from another namespace, if the source still has this md5. */
     public static Edit copy(ConfigKey key, Namespace from, String md5) {
-        Source source = new Source(Optional.of(from.id()), Optional.of(md5));
+        Source source = new Source(Optional.of(from.id()), NONE, Optional.of(md5));
+        return of(key, NO_VALUES, source, false, false);
+    }
+
+    /** Restores the version in a history row, if that version has this md5. */
+    static Edit restoring(ConfigKey key, long row, String md5) {
+        Source source = new Source(NONE, Optional.of(Long.toString(row)), Optional.of(md5));
         return of(key, NO_VALUES, source, false, false);
     }
 

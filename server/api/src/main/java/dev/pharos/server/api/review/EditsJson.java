@@ -77,6 +77,10 @@ final class EditsJson {
         if (from.isPresent()) {
             named.add(new ProposedEdit.Copy(key, from.get(), one.text("fromMd5"), expected));
         }
+        Optional<Long> row = one.text("historyId").map(EditsJson::row);
+        if (row.isPresent()) {
+            named.add(new ProposedEdit.Restore(key, row.get(), one.text("fromMd5"), expected));
+        }
         if (Stream.of("content", "type", "desc", "appName", "configTags").anyMatch(one::has)) {
             named.add(
                     new ConfigEdit.Patch(
@@ -94,9 +98,11 @@ final class EditsJson {
             throw Field.invalid(
                     new Phrase("change of {key}").with("key", key),
                     named.isEmpty() ? "" : new Phrase("more than one action"),
-                    new Phrase("exactly one of the fields 'content', 'from', 'remove' and 'keep'"));
+                    new Phrase(
+                            "exactly one of the fields 'content', 'from', 'historyId',"
+                                    + " 'remove' and 'keep'"));
         }
-        if (one.has("fromMd5") && from.isEmpty()) {
+        if (one.has("fromMd5") && from.isEmpty() && row.isEmpty()) {
             throw unusable(key, "fromMd5", "from");
         }
         if (one.has("encryptedDataKey") && !(named.getFirst() instanceof ConfigEdit.Patch)) {
@@ -110,6 +116,13 @@ final class EditsJson {
                 new Phrase("change of {key}").with("key", key),
                 field,
                 new Phrase("this field only together with '{needed}'").with("needed", needed));
+    }
+
+    private static long row(String id) {
+        if (!id.matches("\\d{1,18}")) {
+            throw Field.invalid("historyId", id, new Phrase("a whole number"));
+        }
+        return Long.parseLong(id);
     }
 
     private static String type(String word) {

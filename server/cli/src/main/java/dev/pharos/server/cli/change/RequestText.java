@@ -167,15 +167,22 @@ public record RequestText(NodeCommand command, RequestSummary request) {
                             "! outdated: this configuration has changed since the request was"
                                     + " saved"));
         }
+        lines(change).forEach(command::line);
+    }
+
+    /** Returns the syntax error of a change, and its differences in metadata and content. */
+    public static List<Phrase> lines(Change change) {
+        List<Phrase> lines = new ArrayList<>();
         if (change.problem().isPresent()) {
             SyntaxProblem problem = change.problem().get().found();
-            command.line(
+            lines.add(
                     Phrase.of("! ")
                             .plus(ContentFile.syntaxError(new Phrase("the new content"), problem)));
         }
         Optional<List<String>> before = change.before().map(RequestText::values);
-        change.after().ifPresent(one -> metadata(before, values(one)).forEach(command::line));
-        LineDiff.between(content(change.before()), content(change.after())).forEach(command::line);
+        change.after().ifPresent(one -> lines.addAll(metadata(before, values(one))));
+        lines.addAll(LineDiff.between(content(change.before()), content(change.after())));
+        return lines;
     }
 
     private List<Phrase> steps() {
@@ -234,7 +241,8 @@ public record RequestText(NodeCommand command, RequestSummary request) {
         return version.map(ChangedVersion::content).orElse("");
     }
 
-    private static Phrase user(String name) {
+    /** Returns the name of an author, who may have had no login. */
+    public static Phrase user(String name) {
         return name.isEmpty() ? new Phrase("(no login)") : BuiltInUsers.describe(name);
     }
 

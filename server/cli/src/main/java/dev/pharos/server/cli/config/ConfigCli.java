@@ -40,7 +40,8 @@ import picocli.CommandLine.Option;
             ConfigPromoteCli.class,
             ConfigImportCli.class,
             ConfigPullCli.class,
-            ConfigSyncCli.class
+            ConfigSyncCli.class,
+            ConfigRollbackCli.class
         },
         footer = {
             "  pharos config put app.yaml app.yaml --group shop --type yaml",
@@ -48,6 +49,7 @@ import picocli.CommandLine.Option;
             "  pharos config list --group 'shop*'",
             "  pharos config history app.yaml --group shop",
             "  pharos config diff app.yaml --group shop             show the last change",
+            "  pharos config rollback --to 10:00                    show the way back",
             "  pharos config diff app.yaml app.yaml --group shop    compare with a file",
             "  pharos config put app.yaml app.yaml --check --wait",
             "  pharos config compare --from test --to prod",

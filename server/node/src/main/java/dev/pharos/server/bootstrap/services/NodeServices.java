@@ -140,7 +140,12 @@ public record NodeServices(
                 new CapacityService(runtime, configValidator, configLog, configState),
                 namespaces,
                 accounts,
-                ReviewServices.of(guard, configService, namespaces, log.database().isPresent()),
+                ReviewServices.of(
+                        guard,
+                        configService,
+                        namespaces,
+                        components.retention(),
+                        log.database().isPresent()),
                 memory);
     }
 

@@ -8,13 +8,16 @@ import dev.pharos.server.api.review.DeliveryEndpoints;
 import dev.pharos.server.api.review.GrayEndpoints;
 import dev.pharos.server.api.review.ProtectionEndpoints;
 import dev.pharos.server.api.review.RequestEndpoints;
+import dev.pharos.server.api.review.RollbackEndpoints;
 import dev.pharos.server.api.transfer.ConfigTransfers;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.PastStates;
 import dev.pharos.server.service.config.edit.ApprovedChanges;
 import dev.pharos.server.service.config.namespace.NamespaceService;
+import dev.pharos.server.service.retention.RetentionJob;
 import dev.pharos.server.service.review.ChangePlanner;
 import dev.pharos.server.service.review.DeliveryService;
 import dev.pharos.server.service.review.GrayService;
@@ -25,6 +28,7 @@ import dev.pharos.server.service.review.RequestGray;
 import dev.pharos.server.service.review.RequestPublisher;
 import dev.pharos.server.service.review.RequestService;
 import dev.pharos.server.service.review.ReviewLog;
+import dev.pharos.server.service.review.RollbackPlanner;
 import dev.pharos.server.service.review.SafeguardCopy;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.ClientDirectory;
@@ -40,7 +44,10 @@ import java.util.List;
  * releases.
  */
 public record ReviewServices(
-        RequestService requests, ProtectionService protections, GrayService grays) {
+        RequestService requests,
+        ProtectionService protections,
+        GrayService grays,
+        RollbackPlanner rollbacks) {
 
     /**
      * The operator is warned only after this many checks in a row have found a problem. A single
@@ -71,6 +78,7 @@ public record ReviewServices(
             NamespaceGuard guard,
             ConfigService configs,
             NamespaceService namespaces,
+            RetentionJob.Retention retention,
             boolean hasDatabase) {
         ReviewLog log = guard.log();
         ApprovedChanges approved = new ApprovedChanges(configs.editor());
@@ -80,7 +88,12 @@ public record ReviewServices(
         return new ReviewServices(
                 new RequestService(log, guard, planner, approved, publisher, gray),
                 new ProtectionService(log, guard, namespaces, hasDatabase),
-                new GrayService(configs, approved, guard));
+                new GrayService(configs, approved, guard),
+                new RollbackPlanner(
+                        new PastStates(
+                                configs.history(), retention.history(), retention.versions()),
+                        planner,
+                        approved));
     }
 
     /**
@@ -111,6 +124,7 @@ public record ReviewServices(
         return Operation.of(
                 "Changing safely",
                 new RequestEndpoints(requests, transfers, bodies),
+                new RollbackEndpoints(rollbacks, bodies),
                 new ProtectionEndpoints(protections),
                 new GrayEndpoints(grays),
                 new DeliveryEndpoints(new DeliveryService(configs, clients), requests));

@@ -1,14 +1,18 @@
 package dev.pharos.server.service.account;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.access.AuditEntry;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.store.HistoryArchive;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,8 +21,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +41,12 @@ public record AuditService(
         SettingChanges settings) {
     private static final int SHOWN_MAX = 5_000;
 
+    /** The number of rows that a search by time takes from the archive. */
+    private static final int ARCHIVED_MAX = 50_000;
+
+    /** The archive is read this far beyond the times of a filter, so that no action is cut. */
+    private static final long MARGIN_MILLIS = 10_000;
+
     /**
      * Orders the changes of one source by the number in their id. Their times cannot give the
      * order: Pharos writes whole seconds to a database, and a Nacos may write fractions of a
@@ -50,11 +62,52 @@ public record AuditService(
      * @param number the id of the entry, which holds the number of the audit entry or of the row in
      *     the configuration history
      * @param user the user, or empty if the caller has not logged in
+     * @param config present for a change that a rollback can undo
      */
     @JsonTypeName("AuditEntry")
-    public record Change(String number, Instant at, String user, String ip, Phrase change) {
-        private Change(String number, long atMillis, Author author, Phrase change) {
-            this(number, Instant.ofEpochMilli(atMillis), author.user(), author.ip(), change);
+    public record Change(
+            String number,
+            Instant at,
+            String user,
+            String ip,
+            Phrase change,
+            Optional<ChangedConfig> config) {
+
+        private Change(
+                String number,
+                long atMillis,
+                Author author,
+                Phrase change,
+                Optional<ChangedConfig> config) {
+            this(
+                    number,
+                    Instant.ofEpochMilli(atMillis),
+                    author.user(),
+                    author.ip(),
+                    change,
+                    config);
+        }
+    }
+
+    /**
+     * The configuration whose main version has changed.
+     *
+     * @param began the time of the first write. A change of a skill can take several writes.
+     */
+    public record ChangedConfig(@JsonUnwrapped ConfigKey key, Instant began) {}
+
+    /**
+     * Selects changes by their time.
+     *
+     * @param until the last second that is selected
+     */
+    public record Period(Optional<Instant> since, Optional<Instant> until) {
+
+        public static final Period ALWAYS = new Period(Optional.empty(), Optional.empty());
+
+        public boolean contains(Instant time) {
+            return since.filter(time::isBefore).isEmpty()
+                    && until.filter(time.truncatedTo(ChronoUnit.SECONDS)::isAfter).isEmpty();
         }
     }
 
@@ -66,11 +119,11 @@ public record AuditService(
      * @param subject {@code configs} for changes of configurations, or {@code others} for all other
      *     changes
      */
-    public record Filter(String user, String text, String subject) {
-        public static final Filter ALL = new Filter("", "", "");
+    public record Filter(String user, String text, String subject, Period period) {
 
         private boolean selects(Change change) {
-            return contains(change.user() + " " + change.ip(), user)
+            return period.contains(change.at())
+                    && contains(change.user() + " " + change.ip(), user)
                     && contains(change.change(), text);
         }
 
@@ -83,14 +136,6 @@ public record AuditService(
     }
 
     /**
-     * Returns the latest changes, newest first. Throws a {@code Denied} fault unless the caller is
-     * an administrator.
-     */
-    public List<Change> changes(Caller caller) {
-        return changes(caller, Filter.ALL);
-    }
-
-    /**
      * Returns the latest changes that match a filter, newest first. Throws a {@code Denied} fault
      * unless the caller is an administrator.
      */
@@ -98,7 +143,7 @@ public record AuditService(
         access.requireAdmin(caller, new Phrase("the audit trail"));
 
         Stream<Change> ofConfigs =
-                filter.subject().equals("others") ? Stream.empty() : configChanges();
+                filter.subject().equals("others") ? Stream.empty() : configChanges(filter.period());
         Stream<Change> others =
                 filter.subject().equals("configs")
                         ? Stream.empty()
@@ -117,9 +162,32 @@ public record AuditService(
                                                 0, one.atMillis(), one.author(), one.change())));
     }
 
-    private Stream<Change> configChanges() {
+    private Stream<Change> configChanges(Period period) {
         Map<HistoryRow, String> changed = settings.recent();
-        return HistoryAction.of(configs.historyRows()).map(action -> change(action, changed));
+        return HistoryAction.of(rows(period)).map(action -> change(action, changed));
+    }
+
+    /** Returns the rows in memory. A search by time also gets the older rows of a database. */
+    private Stream<HistoryRow> rows(Period period) {
+        Optional<HistoryArchive> archive = configs.historyArchive();
+        if (archive.isEmpty() || period.equals(Period.ALWAYS)) {
+            return configs.historyRows();
+        }
+        TreeMap<Long, HistoryRow> rows = new TreeMap<>();
+        archive.get()
+                .scan(
+                        period.since().map(time -> time.toEpochMilli() - MARGIN_MILLIS).orElse(0L),
+                        period.until()
+                                .map(time -> time.toEpochMilli() + MARGIN_MILLIS)
+                                .orElse(Long.MAX_VALUE),
+                        row -> {
+                            rows.put(row.number(), row);
+                            if (rows.size() > ARCHIVED_MAX) {
+                                rows.pollFirstEntry();
+                            }
+                        });
+        configs.historyRows().forEach(row -> rows.put(row.number(), row));
+        return rows.values().stream();
     }
 
     /** Returns the latest changes of one source that match the filter, newest first. */
@@ -153,7 +221,8 @@ public record AuditService(
                 Long.toString(entry.number()),
                 entry.atMillis(),
                 entry.author(),
-                Phrase.decode(entry.stored()));
+                Phrase.decode(entry.stored()),
+                Optional.empty());
     }
 
     private static Change change(HistoryAction action, Map<HistoryRow, String> settings) {
@@ -162,6 +231,12 @@ public record AuditService(
                 "history-" + row.number(),
                 row.changed().atMillis(),
                 row.changed().author(),
-                action.describe(settings));
+                action.describe(settings),
+                Optional.of(
+                                new ChangedConfig(
+                                        row.key(),
+                                        Instant.ofEpochMilli(
+                                                action.rows().getLast().changed().atMillis())))
+                        .filter(_ -> row.gray().isEmpty()));
     }
 }

@@ -7,16 +7,28 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.store.HistoryArchive;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 
 /**
  * Reads the earlier versions of configurations, and removes old versions.
@@ -26,15 +38,80 @@ import java.util.concurrent.CompletionStage;
  */
 public record ConfigHistoryService(
         NodeRuntime runtime, ConfigLog log, ConfigStateMachine stateMachine) {
-    /** Returns the history of a configuration, newest first. */
-    public List<HistoryRow> rows(Caller caller, ConfigKey key) {
+    /**
+     * Returns the newest rows of a configuration, newest first. It reads only the memory, so it
+     * never blocks. A database can have more rows.
+     */
+    public List<HistoryRow> recentRows(Caller caller, ConfigKey key) {
         log.access().requireRead(caller, key);
-        return rows(key);
-    }
-
-    private List<HistoryRow> rows(ConfigKey key) {
         stateMachine.requireCaughtUp();
         return stateMachine.history(key);
+    }
+
+    /** Returns the history of a configuration, newest first. Blocks the caller. */
+    public List<HistoryRow> rows(Caller caller, ConfigKey key) {
+        List<HistoryRow> rows = new ArrayList<>();
+        scan(
+                caller,
+                key,
+                row -> rows.add(rows.isEmpty() ? row : row.sharingValuesOf(rows.getLast())));
+        return rows.reversed();
+    }
+
+    /**
+     * Passes the rows in the archive and in memory to the consumer, oldest first. While the
+     * database is unreachable, only the rows in memory are passed.
+     */
+    private void scan(Caller caller, ConfigKey key, Consumer<HistoryRow> consumer) {
+        Deque<HistoryRow> recent = new ArrayDeque<>(recentRows(caller, key).reversed());
+        Consumer<HistoryRow> merge =
+                archived -> {
+                    boolean isInMemory = false;
+                    while (!recent.isEmpty() && recent.element().number() <= archived.number()) {
+                        isInMemory = recent.element().number() == archived.number();
+                        consumer.accept(recent.remove());
+                    }
+                    if (!isInMemory) {
+                        consumer.accept(archived);
+                    }
+                };
+        scanIfReachable(archive -> archive.scan(key, merge));
+        recent.forEach(consumer);
+    }
+
+    private void scanIfReachable(Consumer<HistoryArchive> scan) {
+        try {
+            stateMachine
+                    .historyArchive()
+                    .filter(_ -> stateMachine.catchUpStatus().incompleteReason().isEmpty())
+                    .ifPresent(scan);
+        } catch (FaultException e) {
+            // A finding already tells the operator that the database is unreachable.
+            if (!(e.fault() instanceof Fault.Unavailable)) {
+                throw e;
+            }
+        }
+    }
+
+    /**
+     * Returns the newest row of each main version in a namespace. It checks no permissions, and
+     * blocks the caller.
+     */
+    public Collection<HistoryRow> newestRows(Namespace namespace) {
+        stateMachine.requireCaughtUp();
+        Map<ConfigKey, HistoryRow> newest = new HashMap<>();
+        Consumer<HistoryRow> keep =
+                row -> {
+                    if (row.gray().isEmpty() && row.key().namespace().equals(namespace)) {
+                        newest.merge(
+                                row.key(),
+                                row,
+                                BinaryOperator.maxBy(Comparator.comparingLong(HistoryRow::number)));
+                    }
+                };
+        stateMachine.historyRows().forEach(keep);
+        scanIfReachable(archive -> archive.scan(namespace, keep));
+        return newest.values();
     }
 
     /**
@@ -120,7 +197,7 @@ public record ConfigHistoryService(
         }
         return config.flatMap(
                 _ ->
-                        rows(key).stream()
+                        rows(caller, key).stream()
                                 .filter(row -> row.gray().isEmpty())
                                 .filter(row -> row.operation() == HistoryRow.Operation.UPDATE)
                                 .findFirst()

@@ -2,6 +2,8 @@ package dev.pharos.server.service.review;
 
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
@@ -10,6 +12,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ConfigChange;
 import dev.pharos.core.review.ConfigChange.Version;
 import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.ConfigVersionService;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigTypes;
 import dev.pharos.server.service.config.edit.EditRules;
@@ -47,7 +50,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
      * The limit for the total size of all old and new versions in one change request. It is
      * slightly below the size limit of an entry in the replicated log.
      */
-    private static final long BYTES_MAX = 12 << 20;
+    static final long BYTES_MAX = 12 << 20;
 
     /**
      * The edits that a user proposes for a change request. A {@link ConfigEdit.Keep} edit removes
@@ -91,7 +94,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
             Optional<Version> after = after(caller, edit, now, proposed);
             if (!after.equals(now)) {
                 ConfigChange change = new ConfigChange(key, now, after, problem(key, now, after));
-                check(change, edits.forced().test(key));
+                // A former version was published before, so its syntax errors need no consent.
+                check(change, edit instanceof ProposedEdit.Restore || edits.forced().test(key));
                 changes.put(key, change);
             }
         }
@@ -183,6 +187,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                             new Phrase("a text to publish"));
             case ConfigEdit.Patch patch -> Optional.of(rules.apply(patch, base).over(base));
             case ProposedEdit.Copy copy -> Optional.of(source(caller, copy));
+            case ProposedEdit.Restore restore -> Optional.of(restored(caller, restore, now));
             case ConfigEdit.Remove _ -> Optional.empty();
             case ConfigEdit.Keep _ -> now;
         };
@@ -200,6 +205,38 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         FaultException.throwIfPresent(
                 rules.check(replacement, true).map(fault -> naming(key, fault)));
         return copied(key, version);
+    }
+
+    /** Returns a former version. A skill does not become public again. */
+    private Version restored(Caller caller, ProposedEdit.Restore restore, Optional<Version> now) {
+        ConfigKey key = restore.key();
+        HistoryRow.Body body =
+                new ConfigVersionService(configs).version(caller, key, restore.row());
+        Version former =
+                body.hasMetadata()
+                        ? new Version(body.content(), body.metadata())
+                        : withMetadataOf(now, body);
+        Version version = AssetName.isPart(key) ? copied(key, former) : former;
+        requireMd5(key, Optional.of(version), restore.md5());
+        if (now.filter(one -> one.content().md5().equals(version.content().md5())).isEmpty()) {
+            FaultException.throwIfPresent(
+                    rules.validator()
+                            .contentSize(version.content().text())
+                            .map(fault -> naming(key, fault)));
+        }
+        return version;
+    }
+
+    /** Keeps the current type and metadata, because an old table has not recorded them. */
+    private static Version withMetadataOf(Optional<Version> now, HistoryRow.Body body) {
+        String type =
+                now.map(one -> one.content().type())
+                        .or(() -> ConfigTypes.ofName(body.key().dataId()))
+                        .orElse(ConfigContent.DEFAULT_TYPE);
+        ConfigMetadata kept = now.map(Version::metadata).orElse(ConfigMetadata.NONE);
+        return new Version(
+                ConfigContent.of(body.content().text(), type, body.content().encryptedKey()),
+                kept.withAppAndTags(body.metadata().app(), kept.tags()));
     }
 
     /**

@@ -29,6 +29,11 @@ public interface ConfigHistoryStore extends AutoCloseable {
      */
     Optional<HistoryRow.Body> load(long number);
 
+    /** Returns the archive, if this store also has rows that are not in memory. */
+    default Optional<HistoryArchive> archive() {
+        return Optional.empty();
+    }
+
     /**
      * Closes the store. Later calls of {@link #save} store nothing, and a call that is waiting for
      * free disk space returns.

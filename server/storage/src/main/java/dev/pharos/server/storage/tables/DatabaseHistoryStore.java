@@ -3,9 +3,12 @@ package dev.pharos.server.storage.tables;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.pharos.core.config.ConfigState.HistoryChange;
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.store.HistoryArchive;
 import dev.pharos.server.storage.DatabaseHistory;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.connection.PoolSettings;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the contents of former versions of configurations from the database, on demand. All other
  * configuration data is served from memory.
  */
-public final class DatabaseHistoryStore implements DatabaseHistory {
+public final class DatabaseHistoryStore implements DatabaseHistory, HistoryArchive {
     /** Ends the wait for a login even if the URL turns off the timeouts of the driver. */
     private static final int POOL_TIMEOUTS_MAX = 10;
 
@@ -72,6 +76,38 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
                 session -> {
                     table(session).bodies(session, first, consumer);
                     return first;
+                });
+    }
+
+    @Override
+    public Optional<HistoryArchive> archive() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public void scan(ConfigKey key, Consumer<HistoryRow> consumer) {
+        read(
+                session -> {
+                    table(session).scan(session, key, consumer);
+                    return key;
+                });
+    }
+
+    @Override
+    public void scan(Namespace namespace, Consumer<HistoryRow> consumer) {
+        read(
+                session -> {
+                    table(session).scan(session, namespace, consumer);
+                    return namespace;
+                });
+    }
+
+    @Override
+    public void scan(long firstMillis, long lastMillis, Consumer<HistoryRow> consumer) {
+        read(
+                session -> {
+                    table(session).scan(session, firstMillis, lastMillis, consumer);
+                    return firstMillis;
                 });
     }
 

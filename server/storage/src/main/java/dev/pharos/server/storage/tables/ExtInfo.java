@@ -53,6 +53,11 @@ record ExtInfo(Map<String, String> members) {
         return FlatJson.write(members);
     }
 
+    /** Returns false for a row that was written without the column {@code ext_info}. */
+    boolean hasMetadata() {
+        return !members.isEmpty();
+    }
+
     String type() {
         return find(TYPE).orElse("text");
     }

@@ -6,6 +6,8 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.storage.connection.ColumnZone;
 import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Row;
 import dev.pharos.server.storage.connection.RowId;
@@ -19,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Reads and writes the former versions of configurations in the table {@code his_config_info}. */
 public record HistoryTable(TableColumns columns) {
@@ -32,6 +36,9 @@ public record HistoryTable(TableColumns columns) {
     private static final int LOADED_MAX = 50_000;
 
     private static final int DELETED_AT_ONCE = 1_000;
+
+    /** MySQL converts a later time to NULL, which would match no row. */
+    private static final long TIME_MAX_MILLIS = Integer.MAX_VALUE * 1_000L;
 
     /**
      * Identifies the main version or a gray release of a configuration. {@code gray} is empty for
@@ -54,16 +61,78 @@ public record HistoryTable(TableColumns columns) {
         List<HistoryRow> rows = new ArrayList<>();
         Map<Release, AuditStamp> published = new HashMap<>();
         session.eachSmall(
-                "SELECT "
-                        + keyColumns()
-                        + ", op_type, md5, OCTET_LENGTH(content), src_user, src_ip, "
-                        + columns.urlZone().select("gmt_modified")
-                        + " FROM "
-                        + columns.readable(NAME)
-                        + " WHERE nid >= ? ORDER BY nid",
+                selectRows("OCTET_LENGTH(content)", "nid >= ?"),
                 row -> rows.add(read(row, published)),
                 first);
         return rows.reversed();
+    }
+
+    private String selectRows(String size, String condition) {
+        return "SELECT %s, op_type, md5, %s, src_user, src_ip, %s FROM %s WHERE %s ORDER BY nid"
+                .formatted(
+                        keyColumns(),
+                        size,
+                        columns.urlZone().select("gmt_modified"),
+                        columns.readable(NAME),
+                        condition);
+    }
+
+    /** Passes the rows of a configuration to the consumer, oldest first. */
+    void scan(Session session, ConfigKey key, Consumer<HistoryRow> consumer) throws SQLException {
+        String condition =
+                "data_id = ? AND group_id = ? AND "
+                        + PublicTenant.condition(key.namespace().isPublic());
+        scan(
+                session,
+                condition,
+                row -> row.key().equals(key),
+                consumer,
+                key.dataId(),
+                key.group(),
+                key.namespace().id());
+    }
+
+    /** Passes the rows of a namespace to the consumer, oldest first. */
+    void scan(Session session, Namespace namespace, Consumer<HistoryRow> consumer)
+            throws SQLException {
+        scan(
+                session,
+                PublicTenant.condition(namespace.isPublic()),
+                row -> row.key().namespace().equals(namespace),
+                consumer,
+                namespace.id());
+    }
+
+    /** Passes the rows between two times to the consumer, oldest first. */
+    void scan(Session session, long firstMillis, long lastMillis, Consumer<HistoryRow> consumer)
+            throws SQLException {
+        ColumnZone zone = columns.urlZone();
+        scan(
+                session,
+                "gmt_modified BETWEEN " + zone.place() + " AND " + zone.place(),
+                row -> row.changed().atMillis() >= firstMillis,
+                consumer,
+                zone.value(Math.clamp(firstMillis, 0, TIME_MAX_MILLIS)),
+                zone.value(Math.clamp(lastMillis, 0, TIME_MAX_MILLIS)));
+    }
+
+    /**
+     * Reads rows without their sizes, because the database would read each content to measure it.
+     *
+     * @param isExact repeats the condition, because SQL may ignore case and fractions of a second
+     */
+    private void scan(
+            Session session,
+            String condition,
+            Predicate<HistoryRow> isExact,
+            Consumer<HistoryRow> consumer,
+            Object... values)
+            throws SQLException {
+        Map<Release, AuditStamp> published = new HashMap<>();
+        session.each(
+                selectRows("0", condition),
+                found -> Optional.of(read(found, published)).filter(isExact).ifPresent(consumer),
+                values);
     }
 
     /**
@@ -121,7 +190,8 @@ public record HistoryTable(TableColumns columns) {
         return new HistoryRow.Body(
                 row.key(),
                 ConfigContent.of(row.text(8), info.type(), row.text(9)),
-                info.metadata(row.optional(5)));
+                info.metadata(row.optional(5)),
+                info.hasMetadata());
     }
 
     /** Returns the content of a row. */

@@ -237,7 +237,7 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
         }
         CompletionStage<Void> done = CompletableFuture.completedStage(null);
         for (Resolved edit : edits) {
-            Optional<Step> step = step(edit, edit.expected(), author);
+            Optional<Step> step = step(edit, edit.expected(), author, runtime.millis());
             if (step.isPresent()) {
                 done = done.thenCompose(_ -> log.append(caller, step.get()));
             }
@@ -265,6 +265,8 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
     private ChangeSet changeSet(Author author, List<Resolved> edits, long publication) {
         SortedMap<ConfigKey, String> md5s = new TreeMap<>();
         List<Step> steps = new ArrayList<>();
+        // All steps get one time, so that a rollback to any time never splits the set.
+        long now = runtime.millis();
         for (Resolved edit : edits) {
             // A condition that checks only the md5 goes into the change set's map "md5s", not into
             // the step. Pharos 0.3.0 would ignore it in a step.
@@ -273,14 +275,14 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
             if (own.isEmpty()) {
                 edit.expected().ifPresent(expected -> md5s.put(edit.key(), expected.md5()));
             }
-            step(edit, own, author).ifPresent(steps::add);
+            step(edit, own, author, now).ifPresent(steps::add);
         }
-        return new ChangeSet(md5s, steps, publication, runtime.millis());
+        return new ChangeSet(md5s, steps, publication, now);
     }
 
-    private Optional<Step> step(Resolved edit, Optional<Expected> expected, Author author) {
+    private static Optional<Step> step(
+            Resolved edit, Optional<Expected> expected, Author author, long now) {
         ConfigKey key = edit.key();
-        long now = runtime.millis();
         return switch (edit) {
             case Replace one ->
                     Optional.of(

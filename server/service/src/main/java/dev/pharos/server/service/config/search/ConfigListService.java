@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Searches configurations by substrings of their fields, ignoring case. It can also find deleted
@@ -66,15 +65,13 @@ public record ConfigListService(
      * first.
      */
     public List<HistoryRow> findDeleted(Caller caller, Filter filter) {
-        stateMachine.requireCaughtUp();
+        Predicate<ConfigKey> keys = keys(filter);
         List<HistoryRow> removals =
-                stateMachine
-                        .historyRows()
-                        .map(HistoryRow::key)
-                        .filter(key -> key.namespace().equals(filter.namespace()))
-                        .distinct()
-                        .filter(keys(filter))
-                        .flatMap(this::removal)
+                configs.history().newestRows(filter.namespace()).stream()
+                        .filter(
+                                row ->
+                                        keys.test(row.key())
+                                                && stateMachine.formal(row.key()).isEmpty())
                         .sorted(Comparator.comparingLong(HistoryRow::number).reversed())
                         .toList();
         Resource all = Resource.configs(filter.namespace());
@@ -108,15 +105,5 @@ public record ConfigListService(
         Predicate<String> fits =
                 part.contains("*") ? new LikePattern(part)::matches : text -> text.contains(part);
         return text -> fits.test(text.toLowerCase(Locale.ROOT));
-    }
-
-    /**
-     * Returns the newest history row of a deleted configuration, ignoring gray releases. Returns
-     * nothing if the configuration is not deleted.
-     */
-    private Stream<HistoryRow> removal(ConfigKey key) {
-        return stateMachine.formal(key).isPresent()
-                ? Stream.empty()
-                : stateMachine.history(key).stream().filter(row -> row.gray().isEmpty()).limit(1);
     }
 }

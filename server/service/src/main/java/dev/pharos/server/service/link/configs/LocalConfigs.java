@@ -100,7 +100,7 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
 
     private List<HistoryRow> history(ConfigKey key) throws RefusedException {
         try {
-            return here.configs().history().rows(Caller.NODE, key);
+            return here.configs().history().recentRows(Caller.NODE, key);
         } catch (FaultException e) {
             throw new RefusedException(e.fault().phrase());
         }

@@ -1,0 +1,277 @@
+package dev.pharos.server.cli.config;
+
+import dev.pharos.core.model.CommaList;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.review.RollbackPlan;
+import dev.pharos.server.cli.change.ApplyOptions;
+import dev.pharos.server.cli.change.GrayWarnings;
+import dev.pharos.server.cli.change.RequestText;
+import dev.pharos.server.cli.change.TimeArgument;
+import dev.pharos.server.cli.options.NodeCommand;
+import dev.pharos.server.cli.output.ExitCodes;
+import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.service.config.PastState;
+import dev.pharos.server.spi.PhrasedException;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code config rollback}, which takes configurations back to a former time. */
+@Command(
+        name = "rollback",
+        description = {
+            "Show how a namespace differs from its state at a former time. With"
+                    + " --apply, restore that state as one change that can be undone.",
+            "Contents, types, descriptions and tags go back. Deleted configurations"
+                    + " return, and newer configurations are removed. If the history cannot tell"
+                    + " the state of a configuration, the command says so and does not guess."
+        },
+        footer = {
+            "  pharos config rollback --to 10:00 --namespace prod      show the differences",
+            "  pharos config rollback --to 10:00 --namespace prod --apply --wait",
+            "  pharos config rollback --to 30m --user deploy --request 'Undo the script'",
+            "  pharos config rollback --to 2027-01-04T10:00:00Z --group shop app.yaml",
+            "",
+            "Exit codes: 0 no differences, or done; 1 differences found without --apply,",
+            "some configurations not restored, or listeners not up to date; 2 failure;",
+            "3 the node does not answer."
+        })
+final class ConfigRollbackCli implements Callable<Integer> {
+
+    @Mixin private NodeCommand command = new NodeCommand();
+    @Mixin private ApplyOptions apply = new ApplyOptions();
+
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "TIME",
+            description =
+                    "Undo the changes at this time and later. Give a time of today such"
+                            + " as 10:00, an age such as 30m, or ISO 8601.")
+    private String time = "";
+
+    @Option(
+            names = "--namespace",
+            paramLabel = "ID",
+            description = "The namespace (default: public).")
+    private String namespace = "";
+
+    @Option(
+            names = "--group",
+            paramLabel = "NAME",
+            description = "Only the configurations of this group (default: all groups).")
+    private Optional<String> group = Optional.empty();
+
+    @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            description = "Only the configurations that this user has changed since TIME.")
+    private Optional<String> user = Optional.empty();
+
+    @Parameters(
+            paramLabel = "[GROUP/]DATA_ID",
+            arity = "0..*",
+            description = "Only these configurations.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(
+            names = "--brief",
+            description =
+                    "List the configurations that differ, but do not show their"
+                            + " contents, which may be secret.")
+    private boolean isBrief;
+
+    @Override
+    public Integer call() throws IOException {
+        apply.check();
+        Instant to = TimeArgument.parse("--to", time);
+        RollbackPlan plan =
+                command.ops().read("/config/rollback", query(to)).as(RollbackPlan.class);
+        print(plan);
+        List<ConfigKey> keys =
+                plan.changes().stream()
+                        .map(one -> one.change().name().in(plan.namespaceId()))
+                        .toList();
+        int exit =
+                apply.make(
+                        command,
+                        plan.namespaceId(),
+                        plan.changes().stream().map(RollbackPlan.Step::edit).toList(),
+                        apply.force().parameters(keys, Map.of()),
+                        "Roll back to " + iso(to),
+                        json -> write(json, plan));
+        if (apply.onlyShows() && !keys.isEmpty() && !time.contains("-") && !time.contains(":")) {
+            command.line(
+                    new Phrase(
+                                    "an age counts from now. To restore exactly this"
+                                            + " state, use --to {time}")
+                            .with("time", iso(to)));
+        }
+        if (plan.remaining() > 0) {
+            command.note(
+                    new Phrase(
+                                    "pharos: {count} more {count:change does|changes"
+                                            + " do} not fit into one change request. After this"
+                                            + " request is published, repeat the command with"
+                                            + " --to {time}")
+                            .with("count", plan.remaining())
+                            .with("time", iso(to)));
+        }
+        return exit == 0 && !isComplete(plan) ? ExitCodes.NEGATIVE : exit;
+    }
+
+    /** Refuses an empty filter, because an unset shell variable must not widen the rollback. */
+    private Map<String, String> query(Instant to) throws PhrasedException {
+        if (Stream.concat(names.stream(), Stream.concat(group.stream(), user.stream()))
+                .anyMatch(one -> CommaList.parse(one).isEmpty())) {
+            throw new PhrasedException(
+                    new Phrase(
+                            "nothing was changed: --group, --user and the data IDs must"
+                                    + " not be empty"));
+        }
+        Map<String, String> query =
+                new TreeMap<>(Map.of("namespaceId", namespace, "to", to.toString()));
+        group.ifPresent(name -> query.put("groupName", name));
+        user.ifPresent(name -> query.put("user", name));
+        if (!names.isEmpty()) {
+            query.put("dataIds", String.join(",", names));
+        }
+        return query;
+    }
+
+    private static boolean isComplete(RollbackPlan plan) {
+        return plan.unknown().isEmpty() && plan.remaining() == 0;
+    }
+
+    private void print(RollbackPlan plan) {
+        for (RollbackPlan.Step step :
+                command.json() ? List.<RollbackPlan.Step>of() : plan.changes()) {
+            command.line(
+                    Phrase.of("=== ")
+                            .plus(
+                                    new Phrase("{title}; undoes changes by {users}")
+                                            .with("title", RequestText.title(step.change()))
+                                            .with(
+                                                    "users",
+                                                    Phrase.list(
+                                                            step.users().stream()
+                                                                    .map(RequestText::user)
+                                                                    .toList()))));
+            lines(step).forEach(command::line);
+        }
+        String id = plan.namespaceId().id();
+        String at = Words.time(plan.to().toEpochMilli());
+        command.line(
+                plan.changes().isEmpty()
+                        ? new Phrase("the namespace {namespace} back to {time}: nothing to change")
+                                .with("namespace", id)
+                                .with("time", at)
+                        : new Phrase(
+                                        "the namespace {namespace} back to {time}:"
+                                                + " {added} brought back, {changed} changed,"
+                                                + " {removed} removed")
+                                .with("namespace", id)
+                                .with("time", at)
+                                .with("added", count(plan, "new"))
+                                .with("changed", count(plan, "changed"))
+                                .with("removed", count(plan, "removed")));
+        for (RollbackPlan.Doubt one : plan.unknown()) {
+            Phrase doubt =
+                    one.cause() == PastState.Cause.REFUSED
+                            ? new Phrase("pharos: cannot restore {name}: {reason}")
+                            : new Phrase(
+                                    "pharos: cannot tell the state of {name} at that"
+                                            + " time: {reason}");
+            command.note(doubt.with("name", one.name()).with("reason", one.reason()));
+        }
+        plan.warnings()
+                .forEach(
+                        one ->
+                                command.note(
+                                        new Phrase("pharos: warning: {text}")
+                                                .with("text", one.text())));
+        warnAboutGrays(plan);
+    }
+
+    /** A rollback leaves gray releases as they are, so their clients do not get the old content. */
+    private void warnAboutGrays(RollbackPlan plan) {
+        Set<ConfigKey> removed = new HashSet<>();
+        Set<ConfigKey> changed = new HashSet<>();
+        for (RollbackPlan.Step one : plan.changes()) {
+            (one.change().after().isEmpty() ? removed : changed)
+                    .add(one.change().name().in(plan.namespaceId()));
+        }
+        GrayWarnings grays = new GrayWarnings(command);
+        grays.ofRemovals(plan.namespaceId(), removed).forEach(command::note);
+        // With --apply, the warnings about changed configurations follow the publication.
+        grays.print(
+                plan.namespaceId(),
+                key ->
+                        isSelected(key)
+                                && !removed.contains(key)
+                                && !(apply.applies() && changed.contains(key)));
+    }
+
+    private boolean isSelected(ConfigKey key) {
+        return group.map(key.group()::equals).orElse(true)
+                && (names.isEmpty()
+                        || names.contains(key.dataId())
+                        || names.contains(Words.name(key)));
+    }
+
+    private List<Phrase> lines(RollbackPlan.Step step) {
+        return isBrief ? List.of() : RequestText.lines(step.change());
+    }
+
+    private static long count(RollbackPlan plan, String kind) {
+        return plan.changes().stream().filter(one -> kind(one).equals(kind)).count();
+    }
+
+    private static String kind(RollbackPlan.Step step) {
+        if (step.change().before().isEmpty()) {
+            return "new";
+        }
+        return step.change().after().isEmpty() ? "removed" : "changed";
+    }
+
+    private void write(JsonWriter json, RollbackPlan plan) {
+        json.text("namespaceId", plan.namespaceId().id())
+                .text("to", plan.to().toString())
+                .flag("same", plan.changes().isEmpty() && isComplete(plan))
+                .objects(
+                        "changes",
+                        plan.changes(),
+                        (to, one) ->
+                                to.text("groupName", one.change().name().groupName())
+                                        .text("dataId", one.change().name().dataId())
+                                        .text("change", kind(one))
+                                        .texts("users", one.users())
+                                        .texts("lines", Words.english(lines(one))))
+                .message("unknown", plan.unknown())
+                .number("remaining", plan.remaining())
+                .texts(
+                        "warnings",
+                        plan.warnings().stream().map(one -> one.text().english()).toList());
+    }
+
+    /** Formats a time with the offset of this machine, in a form that {@code --to} accepts. */
+    private static String iso(Instant time) {
+        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time.atZone(ZoneId.systemDefault()));
+    }
+}

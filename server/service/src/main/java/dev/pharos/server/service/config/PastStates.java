@@ -1,0 +1,91 @@
+package dev.pharos.server.service.config;
+
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.service.layout.InternalConfig;
+import dev.pharos.server.spi.store.HistoryArchive;
+import dev.pharos.server.state.ConfigStateMachine;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Reads from the history which state the configurations of a namespace had at a former time.
+ *
+ * <p>The class checks no permissions. It is thread-safe, and its methods block.
+ *
+ * @param retention the age at which history rows are removed
+ * @param versionsMax the number of rows that a data folder keeps for each configuration
+ */
+public record PastStates(ConfigHistoryService history, Duration retention, int versionsMax) {
+
+    /**
+     * One configuration at the former time.
+     *
+     * @param users the users who have changed the configuration since that time
+     * @param owner the skill, prompt, MCP server or agent that the configuration is a part of
+     */
+    public record Past(
+            ConfigKey key, PastState state, List<String> users, Optional<InternalConfig> owner) {}
+
+    /**
+     * The configurations that exist or have a history, sorted by key.
+     *
+     * @param gap the reason why the history may lack whole configurations that were deleted
+     */
+    public record Found(List<Past> configs, Optional<PastState.Unknown> gap) {}
+
+    /**
+     * Returns the states just before a time.
+     *
+     * @param only the configurations to read, or an empty list for the whole namespace
+     */
+    public Found before(long atMillis, Namespace namespace, List<ConfigKey> only) {
+        ConfigStateMachine stored = history.stateMachine();
+        stored.requireCaughtUp();
+        // The current versions come first, so that a concurrent change is found among the rows.
+        SortedMap<ConfigKey, Timeline> timelines = new TreeMap<>();
+        for (Configuration config : stored.formal(namespace).byId().values()) {
+            if (only.isEmpty() || only.contains(config.key())) {
+                timelines.put(config.key(), new Timeline(atMillis, Optional.of(config)));
+            }
+        }
+        scan(
+                namespace,
+                only,
+                row ->
+                        timelines
+                                .computeIfAbsent(
+                                        row.key(), _ -> new Timeline(atMillis, Optional.empty()))
+                                .add(row));
+        HistoryReach reach = HistoryReach.of(history, retention, versionsMax);
+        List<Past> configs = new ArrayList<>();
+        timelines.forEach(
+                (key, one) ->
+                        configs.add(new Past(key, one.state(reach), one.users(), one.owner())));
+        return new Found(configs, reach.gapSince(atMillis));
+    }
+
+    private void scan(Namespace namespace, List<ConfigKey> only, Consumer<HistoryRow> consumer) {
+        Optional<HistoryArchive> archive = history.stateMachine().historyArchive();
+        if (archive.isEmpty()) {
+            history.stateMachine()
+                    .historyRows()
+                    .filter(row -> row.key().namespace().equals(namespace))
+                    .filter(row -> only.isEmpty() || only.contains(row.key()))
+                    .sorted(Comparator.comparingLong(HistoryRow::number))
+                    .forEach(consumer);
+        } else if (only.isEmpty()) {
+            archive.get().scan(namespace, consumer);
+        } else {
+            only.forEach(key -> archive.get().scan(key, consumer));
+        }
+    }
+}

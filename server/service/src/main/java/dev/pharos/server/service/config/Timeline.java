@@ -1,0 +1,150 @@
+package dev.pharos.server.service.config;
+
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.config.HistoryRow.Operation;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.service.config.PastState.Cause;
+import dev.pharos.server.service.config.PastState.Unknown;
+import dev.pharos.server.service.layout.InternalConfig;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Finds the state of one configuration just before a point in time. It reads the history rows one
+ * by one, and keeps only the rows next to that time. Not thread-safe.
+ *
+ * <p>The first row since that time holds the replaced version, and says when that version was
+ * published. If the version was published before the time, it is the answer. Otherwise a change is
+ * missing from the history, and the state is unknown.
+ */
+public final class Timeline {
+
+    private static final long SECOND_MILLIS = 1_000;
+
+    private final long atMillis;
+    private final Optional<Configuration> current;
+    private final SortedSet<String> users = new TreeSet<>();
+    private Optional<HistoryRow> lastBefore = Optional.empty();
+    private Optional<HistoryRow> firstSince = Optional.empty();
+
+    /** The number of rows, including the rows of gray releases. */
+    private int rows;
+
+    /** Whether any row is older than the time. Rows are removed oldest first. */
+    private boolean reachesBack;
+
+    /** Starts with the current version, in its stored form. */
+    Timeline(long atMillis, Optional<Configuration> current) {
+        this.atMillis = atMillis;
+        this.current = current;
+    }
+
+    /** Adds the next row. The rows must come oldest first. */
+    void add(HistoryRow row) {
+        rows++;
+        boolean isBefore = row.changed().atMillis() < atMillis;
+        reachesBack |= isBefore;
+        if (row.gray().isPresent()) {
+            return;
+        }
+        if (isBefore) {
+            // The clocks of the nodes can differ, so the order of the rows decides.
+            lastBefore = Optional.of(row);
+            firstSince = Optional.empty();
+            users.clear();
+        } else {
+            firstSince = firstSince.or(() -> Optional.of(row));
+            users.add(row.changed().author().user());
+        }
+    }
+
+    /** Returns the users who have changed the main version since the time. */
+    public List<String> users() {
+        return List.copyOf(users);
+    }
+
+    /** Returns the skill, prompt, MCP server or agent that the configuration is a part of. */
+    public Optional<InternalConfig> owner() {
+        return firstSince
+                .or(() -> lastBefore)
+                .flatMap(row -> InternalConfig.of(row.key(), row.metadata()))
+                .or(() -> current.flatMap(InternalConfig::of));
+    }
+
+    PastState state(HistoryReach reach) {
+        if (reach.hasArchive() && lastBefore.filter(this::isInSameSecond).isPresent()) {
+            return new Unknown(
+                    Cause.SAME_SECOND,
+                    new Phrase(
+                            "it was changed within the same second, and the database"
+                                    + " stores only whole seconds. Give a time without a"
+                                    + " fraction"));
+        }
+        if (firstSince.isEmpty()) {
+            return current.isEmpty()
+                    ? absent(new PastState.Unchanged())
+                    : held(
+                            reach,
+                            current.get().modified().atMillis(),
+                            current.get().content().md5(),
+                            new PastState.Unchanged());
+        }
+        HistoryRow row = firstSince.get();
+        if (row.operation() != Operation.INSERT) {
+            return held(
+                    reach,
+                    row.published().atMillis(),
+                    row.md5(),
+                    new PastState.InRow(row.number()));
+        }
+        return unlessGap(reach, absent(new PastState.Absent()));
+    }
+
+    /** The last millisecond of a second counts as the end of that second. */
+    private boolean isInSameSecond(HistoryRow row) {
+        long stamp = row.changed().atMillis();
+        return stamp % SECOND_MILLIS == 0 && atMillis + 1 < stamp + SECOND_MILLIS;
+    }
+
+    /** Returns the answer, unless the configuration has disappeared without a row. */
+    private PastState absent(PastState answer) {
+        return lastBefore.filter(row -> row.operation() != Operation.DELETE).isPresent()
+                ? HistoryReach.bySql()
+                : answer;
+    }
+
+    /**
+     * Returns the answer if a version was already published at the time.
+     *
+     * @param publishedMillis the time of its publication, or 0 if a row of Nacos does not say it
+     */
+    private PastState held(HistoryReach reach, long publishedMillis, String md5, PastState answer) {
+        if (publishedMillis >= atMillis) {
+            return reachesBack ? HistoryReach.bySql() : reach.missing(publishedMillis, rows);
+        }
+        if (lastBefore.filter(row -> isContradicted(row, publishedMillis, md5)).isPresent()) {
+            return HistoryReach.bySql();
+        }
+        return publishedMillis == 0 && firstSince.isPresent() ? unlessGap(reach, answer) : answer;
+    }
+
+    /** Returns whether a change without a row has followed this row, at an unknown time. */
+    private static boolean isContradicted(HistoryRow row, long publishedMillis, String md5) {
+        return publishedMillis <= row.changed().atMillis()
+                && switch (row.operation()) {
+                    case DELETE -> true;
+                    case UPDATE -> publishedMillis == 0;
+                    // Encryption changes the stored md5 of a secret.
+                    case INSERT ->
+                            !row.key().isCipher() && !row.md5().isEmpty() && !row.md5().equals(md5);
+                };
+    }
+
+    private PastState unlessGap(HistoryReach reach, PastState answer) {
+        Optional<Unknown> gap = reachesBack ? Optional.empty() : reach.gapSince(atMillis, rows);
+        return gap.isPresent() ? gap.get() : answer;
+    }
+}

@@ -1,0 +1,369 @@
+package dev.pharos.server.service.review;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.core.model.Resource;
+import dev.pharos.core.review.ConfigChange;
+import dev.pharos.server.service.config.ConfigName;
+import dev.pharos.server.service.config.ConfigVersionService;
+import dev.pharos.server.service.config.PastState;
+import dev.pharos.server.service.config.PastState.Cause;
+import dev.pharos.server.service.config.PastState.Unknown;
+import dev.pharos.server.service.config.PastStates;
+import dev.pharos.server.service.config.PastStates.Past;
+import dev.pharos.server.service.config.edit.ApprovedChanges;
+import dev.pharos.server.service.config.edit.ConfigEdit;
+import dev.pharos.server.service.config.edit.InternalConfigs;
+import dev.pharos.server.service.config.edit.ProposedEdit;
+import dev.pharos.server.service.layout.AssetName;
+import dev.pharos.server.spi.Caller;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Plans the change request that takes a namespace back to a former time. It changes nothing. The
+ * caller submits the planned edits like any other change request.
+ *
+ * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and its methods
+ * block.
+ */
+public record RollbackPlanner(PastStates states, ChangePlanner planner, ApprovedChanges approved) {
+
+    /** The clock of the caller may be ahead by this much. */
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+
+    /**
+     * The configurations to take back.
+     *
+     * @param to the changes at this time and later are undone
+     * @param user selects the configurations that this user has changed since that time
+     * @param names each DATA_ID or GROUP/DATA_ID, or an empty list for all configurations
+     */
+    public record Selection(
+            Namespace namespace,
+            Instant to,
+            Optional<String> group,
+            Optional<String> user,
+            List<String> names) {
+
+        private boolean hasName(ConfigKey key) {
+            return group.map(key.group()::equals).orElse(true)
+                    && (names.isEmpty() || names.stream().anyMatch(name -> isNamed(key, name)));
+        }
+
+        /** The author of a change without a history row is unknown, so it may be the user. */
+        private boolean selects(Past past) {
+            return hasName(past.key())
+                    && (past.state() instanceof Unknown
+                            || user.map(past.users()::contains).orElse(true));
+        }
+
+        private static boolean isNamed(ConfigKey key, String name) {
+            return name.equals(key.dataId()) || name.equals(ConfigName.of(key).toString());
+        }
+    }
+
+    /** A planned change, and the former state that it restores. */
+    public record Step(ConfigChange change, Past past) {}
+
+    /** A configuration that the plan does not take back, or takes back only in part. */
+    public record Doubt(ConfigKey key, Unknown why) {}
+
+    /**
+     * The result of planning.
+     *
+     * @param steps the changes that fit into one change request
+     * @param remaining the number of further changes. The next plan has them, after these steps are
+     *     published.
+     */
+    public record Plan(
+            List<Step> steps, List<Doubt> doubts, int remaining, List<Phrase> warnings) {}
+
+    /** Plans the changes of the configurations that the caller may read. */
+    public Plan plan(Caller caller, Selection selection) {
+        Instant now = Instant.ofEpochMilli(states.history().runtime().millis());
+        if (selection.to().isAfter(now.plus(CLOCK_TOLERANCE))
+                || selection.to().isBefore(Instant.EPOCH)) {
+            throw FaultException.invalid(
+                    "to",
+                    selection.to().toString(),
+                    new Phrase("a time in the past; the clock of the node shows {time}")
+                            .with("time", now.truncatedTo(ChronoUnit.SECONDS)));
+        }
+        approved.catchUp();
+        PastStates.Found found =
+                states.before(
+                        selection.to().toEpochMilli(), selection.namespace(), exactKeys(selection));
+        List<Past> readable =
+                states.history()
+                        .log()
+                        .access()
+                        .readable(
+                                caller,
+                                Resource.configs(selection.namespace()),
+                                found.configs(),
+                                one -> Resource.of(one.key()));
+        requireKnownNames(selection, readable);
+        Draft draft = new Draft();
+        found.gap()
+                .filter(_ -> selection.names().isEmpty())
+                .ifPresent(
+                        gap ->
+                                draft.warnings.add(
+                                        new Phrase(
+                                                        "configurations that were"
+                                                                + " deleted since that time may"
+                                                                + " be missing from this list,"
+                                                                + " because {reason}")
+                                                .with("reason", gap.reason())));
+        for (List<Past> unit : units(readable)) {
+            if (unit.stream()
+                    .anyMatch(
+                            one ->
+                                    selection.selects(one)
+                                            && !(one.state() instanceof PastState.Unchanged))) {
+                plan(caller, unit, draft);
+            }
+        }
+        selection.user().ifPresent(draft::warnAboutOthersThan);
+        return new Plan(draft.steps, draft.doubts, draft.remaining, draft.warnings);
+    }
+
+    /** Returns the keys if the selection names them, so that a database can use its index. */
+    private List<ConfigKey> exactKeys(Selection selection) {
+        List<ConfigKey> keys =
+                selection.group().stream()
+                        .flatMap(
+                                group ->
+                                        selection.names().stream()
+                                                .distinct()
+                                                .map(
+                                                        name ->
+                                                                new ConfigKey(
+                                                                        selection.namespace(),
+                                                                        group,
+                                                                        name)))
+                        .toList();
+        boolean needsOthers =
+                keys.stream()
+                        .anyMatch(key -> key.dataId().contains("/") || internal().mayBePart(key));
+        return needsOthers ? List.of() : keys;
+    }
+
+    /** Refuses a mistyped name, which would otherwise look like "nothing has changed". */
+    private static void requireKnownNames(Selection selection, List<Past> known) {
+        List<ConfigKey> keys = known.stream().map(Past::key).filter(selection::hasName).toList();
+        Optional<String> unknown =
+                selection.names().stream()
+                        .filter(
+                                name ->
+                                        keys.stream()
+                                                .noneMatch(key -> Selection.isNamed(key, name)))
+                        .findFirst()
+                        .or(() -> Optional.of("*").filter(_ -> keys.isEmpty()));
+        if (unknown.isPresent()) {
+            throw FaultException.failedPrecondition(
+                    Fault.Topic.NAMESPACE,
+                    selection.namespace().id(),
+                    new Phrase(
+                                    "neither its configurations nor its history contain"
+                                            + " {name}. Check the names, and your permission to"
+                                            + " read them")
+                            .with(
+                                    "name",
+                                    selection.group().map(group -> group + "/").orElse("")
+                                            + unknown.get()));
+        }
+    }
+
+    /** Groups the parts of each skill, prompt, MCP server and agent, which go back together. */
+    private static Collection<List<Past>> units(List<Past> all) {
+        Map<Object, List<Past>> units = new LinkedHashMap<>();
+        for (Past one : all) {
+            units.computeIfAbsent(
+                            one.owner().map(Object.class::cast).orElse(one.key()),
+                            _ -> new ArrayList<>())
+                    .add(one);
+        }
+        return units.values();
+    }
+
+    private void plan(Caller caller, List<Past> unit, Draft draft) {
+        List<Past> changed =
+                unit.stream().filter(one -> !(one.state() instanceof PastState.Unchanged)).toList();
+        List<ProposedEdit> edits = new ArrayList<>();
+        Draft own = new Draft();
+        for (Past one : changed) {
+            Optional<Unknown> obstacle = prepare(caller, one, edits, own);
+            if (obstacle.isPresent()) {
+                draft.leaveOut(changed, one, obstacle.get());
+                return;
+            }
+        }
+        Map<ConfigKey, Past> byKey =
+                changed.stream().collect(Collectors.toMap(Past::key, one -> one));
+        try {
+            for (ConfigChange change :
+                    planner.plan(
+                            caller, List.of(), new ChangePlanner.Edits(edits, _ -> false, true))) {
+                change.contents().forEach(ConfigContent::requireReadable);
+                own.steps.add(new Step(change, Objects.requireNonNull(byKey.get(change.key()))));
+            }
+            draft.add(own);
+        } catch (FaultException e) {
+            draft.leaveOut(changed, changed.getFirst(), obstacle(changed.getFirst().key(), e));
+        }
+    }
+
+    /** Adds the edit of a configuration to the list, or returns why there can be no edit. */
+    private Optional<Unknown> prepare(
+            Caller caller, Past past, List<ProposedEdit> edits, Draft notes) {
+        ConfigKey key = past.key();
+        switch (past.state()) {
+            case Unknown unknown -> {
+                return Optional.of(unknown);
+            }
+            case PastState.Unchanged _ -> {}
+            case PastState.Absent _ -> edits.add(new ConfigEdit.Remove(key, Optional.empty()));
+            case PastState.InRow(long row) -> {
+                edits.add(new ProposedEdit.Restore(key, row, Optional.empty(), Optional.empty()));
+                try {
+                    return examine(
+                            past,
+                            new ConfigVersionService(planner.configs()).version(caller, key, row),
+                            notes);
+                } catch (FaultException e) {
+                    return Optional.of(obstacle(key, e));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Notes the parts of a former version that do not come back. */
+    private Optional<Unknown> examine(Past past, HistoryRow.Body former, Draft notes) {
+        ConfigKey key = past.key();
+        if (!former.hasMetadata()) {
+            if (internal().mayBePart(key)) {
+                return Optional.of(
+                        new Unknown(
+                                Cause.OLD_TABLES,
+                                new Phrase(
+                                        "tables older than Nacos 2.5 do not record the"
+                                                + " tags that skills, prompts, MCP servers and"
+                                                + " agents need")));
+            }
+            notes.doubts.add(
+                    new Doubt(
+                            key,
+                            new Unknown(
+                                    Cause.OLD_TABLES,
+                                    new Phrase(
+                                            "only its content goes back, because tables"
+                                                    + " older than Nacos 2.5 do not record the"
+                                                    + " type, the description and the tags"))));
+        }
+        String text = former.content().text();
+        if (AssetName.isPart(key) && !internal().copied(key, text).equals(text)) {
+            past.owner()
+                    .ifPresent(
+                            owner ->
+                                    notes.warnings.add(
+                                            new Phrase(
+                                                            "{owner} was public at that"
+                                                                    + " time. A rollback does not"
+                                                                    + " make it public again")
+                                                    .with("owner", owner.phrase())));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Turns the failure of one configuration into its reason. A failure of the database ends the
+     * plan.
+     */
+    private Unknown obstacle(ConfigKey key, FaultException failure) {
+        if (!(failure.fault() instanceof Fault.Unavailable)) {
+            return new Unknown(Cause.REFUSED, failure.phrase());
+        }
+        states.history()
+                .stateMachine()
+                .historyArchive()
+                .ifPresent(archive -> archive.scan(key, _ -> {}));
+        return new Unknown(Cause.UNREADABLE, failure.phrase());
+    }
+
+    private InternalConfigs internal() {
+        return planner.rules().internal();
+    }
+
+    /** A plan while it is being collected. */
+    private static final class Draft {
+        private final List<Step> steps = new ArrayList<>();
+        private final List<Doubt> doubts = new ArrayList<>();
+        private final List<Phrase> warnings = new ArrayList<>();
+        private long bytes;
+        private int remaining;
+
+        /** Adds all steps of a unit, or none if the change request would become too large. */
+        void add(Draft unit) {
+            doubts.addAll(unit.doubts);
+            warnings.addAll(unit.warnings);
+            long more = unit.steps.stream().mapToLong(step -> step.change().bytes()).sum();
+            if (steps.size() + unit.steps.size() > ChangePlanner.CHANGES_MAX
+                    || bytes + more > ChangePlanner.BYTES_MAX) {
+                remaining += unit.steps.size();
+            } else {
+                steps.addAll(unit.steps);
+                bytes += more;
+            }
+        }
+
+        void leaveOut(List<Past> unit, Past culprit, Unknown why) {
+            Phrase reason =
+                    culprit.owner()
+                            .map(
+                                    owner ->
+                                            new Phrase(
+                                                            "{owner} stays as it is,"
+                                                                    + " because its part {name}"
+                                                                    + " cannot go back: {reason}")
+                                                    .with("owner", owner.phrase())
+                                                    .with("name", ConfigName.of(culprit.key()))
+                                                    .with("reason", why.reason()))
+                            .orElse(why.reason());
+            unit.forEach(one -> doubts.add(new Doubt(one.key(), new Unknown(why.cause(), reason))));
+        }
+
+        void warnAboutOthersThan(String user) {
+            List<ConfigKey> shared =
+                    steps.stream()
+                            .map(Step::past)
+                            .filter(past -> !List.of(user).containsAll(past.users()))
+                            .map(Past::key)
+                            .toList();
+            if (!shared.isEmpty()) {
+                warnings.add(
+                        new Phrase(
+                                        "other users have also changed these"
+                                                + " configurations, and the rollback undoes their"
+                                                + " changes too: {keys}")
+                                .with("keys", ConfigKey.briefPhrase(shared)));
+            }
+        }
+    }
+}
