@@ -1,22 +1,28 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Segmented } from 'antd';
+import { useState } from 'react';
 import { listAudit, type AuditEntry } from '../../api/access';
 import { DataTable } from '../../components/DataTable';
 import { SearchField } from '../../components/SearchField';
 import { plain } from '../../components/text';
 import { clock } from '../../components/time';
+import { TimeField } from '../../components/TimeField';
 import { useUrlState } from '../../components/useUrlState';
 import { useTranslation } from '../../i18n';
+import { GoBack, GoBackButton, type Origin } from '../rollback/GoBack';
 
-const INITIAL = { user: '', text: '', subject: '', pageNo: 1, pageSize: 20 };
+const INITIAL = { user: '', text: '', subject: '', since: 0, until: 0, pageNo: 1, pageSize: 20 };
+
+const isoOf = (millis: number) => (millis > 0 ? new Date(millis).toISOString() : '');
 
 /** Audit trail: changes with their authors. */
 export function AuditTab() {
   const { t } = useTranslation();
   const [filter, setFilter] = useUrlState(INITIAL);
+  const [origin, setOrigin] = useState<Origin>();
   const entries = useQuery({
     queryKey: ['access', 'audit', filter],
-    queryFn: () => listAudit(filter),
+    queryFn: () => listAudit({ ...filter, since: isoOf(filter.since), until: isoOf(filter.until) }),
     placeholderData: keepPreviousData,
   });
   return (
@@ -38,6 +44,8 @@ export function AuditTab() {
             { value: 'others', label: t('All else') },
           ]}
         />
+        <TimeField label={t('Since')} value={filter.since} onChange={(since) => setFilter({ since })} />
+        <TimeField label={t('Until')} value={filter.until} onChange={(until) => setFilter({ until })} />
       </div>
       <DataTable<AuditEntry>
         query={entries}
@@ -54,8 +62,14 @@ export function AuditTab() {
             className: 'breaking',
             render: (_, one) => plain(t.field(one, 'change')),
           },
+          {
+            title: <span className="unseen">{t('Actions')}</span>,
+            render: (_, { config, user }) =>
+              config && <GoBackButton origin={{ ...config, at: config.began, user }} onClick={setOrigin} />,
+          },
         ]}
       />
+      <GoBack origin={origin} onClose={() => setOrigin(undefined)} />
     </>
   );
 }

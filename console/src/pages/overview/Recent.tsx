@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import type { RecentChange } from '../../api/overview';
 import { explain } from '../../components/Failure';
 import { Name } from '../../components/Name';
@@ -6,6 +7,7 @@ import { plain } from '../../components/text';
 import { Time } from '../../components/Time';
 import { useRecent } from '../../components/useRecent';
 import { useTranslation, type Text } from '../../i18n';
+import { GoBack, GoBackButton, type Origin } from '../rollback/GoBack';
 import { Panel } from './Panel';
 
 const STORED = {
@@ -31,6 +33,7 @@ function actionOf({ operation, isGray, stores }: RecentChange): Text {
 export function RecentChanges() {
   const { t } = useTranslation();
   const { data, error } = useRecent();
+  const [origin, setOrigin] = useState<Origin>();
   return (
     <Panel title={t('Recent changes in all namespaces')}>
       {error && <p className="problem">{explain(error, t)}</p>}
@@ -45,9 +48,11 @@ export function RecentChanges() {
             <span className="muted">
               <Time at={one.at} />
             </span>
+            {!one.isGray && <GoBackButton origin={one} onClick={setOrigin} isCompact />}
           </li>
         ))}
       </ul>
+      <GoBack origin={origin} onClose={() => setOrigin(undefined)} />
     </Panel>
   );
 }

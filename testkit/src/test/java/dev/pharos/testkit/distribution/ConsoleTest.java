@@ -68,6 +68,11 @@ final class ConsoleTest {
     }
 
     @Test
+    void goesBackToBeforeAChange() throws Exception {
+        browseAtOneNode("console-rollback", "rollback");
+    }
+
+    @Test
     @Tag("all")
     void managesNamespacesVersionsAndServices() throws Exception {
         browseAtOneNode("console-lists", "namespaces", "versions", "services");

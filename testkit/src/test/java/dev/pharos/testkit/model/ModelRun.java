@@ -52,6 +52,7 @@ final class ModelRun {
     private final HurriedNode node;
     private final List<String> done = new ArrayList<>();
     private final TokenSteps tokens = new TokenSteps();
+    private final RollbackSteps rollbacks;
     private Model model = new Model();
 
     /** The model at the time of the backup. */
@@ -79,6 +80,7 @@ final class ModelRun {
         this.hasEverything = kind == 2;
         this.choose = new Choices(seed, hasEverything);
         this.api = new Api(port);
+        this.rollbacks = new RollbackSteps(api, store, choose);
         this.other = other;
         Map<String, String> settings =
                 new HashMap<>(database.map(Database::settings).orElse(Map.of()));
@@ -117,6 +119,7 @@ final class ModelRun {
                                         .toList());
                 AuditLaw audit = new AuditLaw(api);
                 done.add(step.action().call());
+                rollbacks.observe(model);
                 // These steps replace the whole trail.
                 if (!done.getLast().matches("restore.*|lose the data folder")) {
                     audit.check();
@@ -146,6 +149,7 @@ final class ModelRun {
                         new Step(3, true, calls::changeAccounts),
                         new Step(3, false, this::restart),
                         new Step(4, true, this::backUpOrRestore),
+                        new Step(hasReviews ? 10 : 0, false, () -> rollbacks.markOrRollBack(model)),
                         new Step(hasReviews ? 45 : 0, true, reviews::advance),
                         new Step(hasReviews ? 6 : 0, true, reviews::toggleProtection)),
                 database.stream()
@@ -204,6 +208,7 @@ final class ModelRun {
         Path setAside = Folders.emptied(node.data().resolve("set-aside"));
         Model before = model;
         faults.database().loadDump();
+        rollbacks.forget();
         model = before.withTablesOf(dumped.get(), hasPermissionTable());
         dumped = Optional.empty();
         done.add("load the dump");
@@ -256,6 +261,9 @@ final class ModelRun {
         }
         node.close();
         node.restore(file, RestorePolicy.REPLACE);
+        if (database.isEmpty()) {
+            rollbacks.forget();
+        }
         dumped = Optional.empty(); // the database gets a new id, so the dump is of another database
         node.start();
         model = database.isPresent() ? model.restoredFrom(backedUp.get()) : backedUp.get();

@@ -56,6 +56,12 @@ record Reads(Api api, Store store, Model model) {
         agents();
     }
 
+    /** Compares only the main versions of the configurations that the steps choose. */
+    void mainVersions() {
+        Choices.KEYS.forEach(this::formal);
+        formal(Choices.SECRET);
+    }
+
     /** Returns some members of an object, with an empty text for those that it lacks. */
     private static List<String> texts(Members json, String... names) {
         return Stream.of(names).map(name -> text(json, name)).toList();

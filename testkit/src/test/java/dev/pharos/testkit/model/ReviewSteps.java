@@ -226,7 +226,8 @@ record ReviewSteps(Api api, Model model, Choices choose) {
         return isPossible ? percent + "%" : "refused";
     }
 
-    private String apply(int id) {
+    /** Makes the changes of a request in the model. */
+    String apply(int id) {
         ChangeRequest request = request(id);
         for (Change one : request.changes()) {
             one.after()

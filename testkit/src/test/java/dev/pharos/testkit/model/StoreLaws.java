@@ -104,6 +104,10 @@ final class StoreLaws {
     }
 
     private DatabaseServer startServer(DatabaseKind kind) {
+        return startServer(folder, kind);
+    }
+
+    static DatabaseServer startServer(Path folder, DatabaseKind kind) {
         Path home = folder.resolve(kind.platform());
         return kind == DatabaseKind.MYSQL
                 ? MariaDb.start(home, Database.ZONE_OPTION)

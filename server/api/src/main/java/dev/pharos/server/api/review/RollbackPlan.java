@@ -1,6 +1,5 @@
 package dev.pharos.server.api.review;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.config.ConfigContent;
@@ -25,21 +24,24 @@ import java.util.Set;
 public record RollbackPlan(
         Namespace namespaceId,
         Instant to,
-        @JsonInclude List<Step> changes,
-        @JsonInclude List<Doubt> unknown,
+        List<Step> changes,
+        List<Doubt> unknown,
         int remaining,
-        @JsonInclude List<Warning> warnings) {
+        List<Warning> warnings) {
 
     /**
      * The change of one configuration.
      *
      * @param users the users who have changed the configuration since that time
+     * @param hasGray whether the configuration has a gray release. A removal ends the gray release,
+     *     and other changes keep it.
      * @param edit the entry for the body that creates the change request
      */
     @JsonTypeName("RollbackStep")
     public record Step(
             @JsonUnwrapped RequestDetail.Change change,
-            @JsonInclude List<String> users,
+            List<String> users,
+            boolean hasGray,
             Edit edit) {
 
         static Step of(RollbackPlanner.Step step) {
@@ -51,6 +53,7 @@ public record RollbackPlan(
             return new Step(
                     RequestDetail.Change.of(change, Set.of()),
                     step.past().users(),
+                    step.hasGray(),
                     edit.basedOn(md5(change.before())));
         }
 

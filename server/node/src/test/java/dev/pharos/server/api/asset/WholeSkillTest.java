@@ -6,13 +6,18 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.api.auth.RunningNode;
 import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.Messages;
+import dev.pharos.server.api.review.Edit;
+import dev.pharos.server.api.review.RollbackPlan;
 import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.net.URLEncoder;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -223,6 +228,73 @@ final class WholeSkillTest {
         assertThat(node.answer("GET", CONFIGS + "/export?" + query, "")).doesNotContain("a.md");
         node.answer("DELETE", CONFIGS + "/batch?" + query, "");
         assertThat(download("public")).contains("of the source");
+    }
+
+    @Test
+    void aRollbackOfOnePartTakesTheWholeSkillBack() throws Exception {
+        String before = download("public");
+        Instant time = mark();
+        publish("public", "pdf", "of the second version");
+        assertThat(download("public")).isNotEqualTo(before);
+
+        rollBack(time, "&dataIds=skill_index.json");
+
+        assertThat(download("public")).contains("of the source");
+        assertThat(node.answer("GET", CONFIGS + "/list", "")).contains("\"totalCount\":4");
+    }
+
+    @Test
+    void aRollbackBringsADeletedSkillBackAsPrivate() throws Exception {
+        Instant time = mark();
+        node.answer("DELETE", SKILLS + "?skillName=pdf", "");
+
+        assertThat(rollBack(time, "&dataIds=a.md")).contains("skill pdf was public");
+
+        assertThat(download("public")).contains("of the source");
+        assertThat(index("public")).doesNotContain("pdf");
+    }
+
+    @Test
+    void aRollbackLeavesASkillThatWouldBeDamaged() throws Exception {
+        String file = node.read(GROUP, "a.md");
+        String config = CONFIGS + "?groupName=" + GROUP + "&dataId=a.md";
+        node.answer("DELETE", "/v1/cs/configs?group=" + GROUP + "&dataId=a.md", "");
+        Instant time = mark();
+        node.publish(GROUP, "a.md", file);
+        node.publish("g", "newer", "1");
+
+        assertThat(rollBack(time, "")).contains("\"cause\":\"refused\"");
+
+        assertThat(node.answer("GET", config, "")).startsWith("200 ");
+        assertThat(node.answer("GET", CONFIGS + "?groupName=g&dataId=newer", ""))
+                .startsWith("404 ");
+    }
+
+    private static Instant mark() {
+        long millis = System.currentTimeMillis() + 1;
+        await().until(() -> System.currentTimeMillis() >= millis);
+        return Instant.ofEpochMilli(millis);
+    }
+
+    /** Publishes the edits of a rollback, and returns its plan. */
+    private String rollBack(Instant time, String filter) throws Exception {
+        String answer = node.answer("GET", "/v3/admin/ops/config/rollback?to=" + time + filter, "");
+        assertThat(answer).startsWith("200 ");
+        RollbackPlan plan =
+                Json.parse(answer.substring(4)).object("data").orElseThrow().as(RollbackPlan.class);
+        var edits =
+                new Edit.Edits(
+                        Optional.empty(),
+                        plan.changes().stream().map(RollbackPlan.Step::edit).toList());
+        var published =
+                node.ask(
+                        "POST",
+                        "/v3/admin/ops/request?publish=true",
+                        Messages.mapper().writeValueAsString(edits),
+                        "Content-Type",
+                        "application/json");
+        assertThat(published.statusCode()).as(published.body()).isEqualTo(200);
+        return answer;
     }
 
     /** Returns the answer to the upload. */

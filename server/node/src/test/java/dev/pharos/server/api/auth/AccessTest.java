@@ -23,6 +23,7 @@ final class AccessTest {
                     + "&enabled=true&weight=1&config_detail=x&protectThreshold=0"
                     + "&healthy=true&quota=1&search=accurate&role=r&resource=*&action=r"
                     + "&username=nacos&newPassword=x&password=x&pageNo=1&pageSize=9"
+                    + "&to=2020-01-01T00:00:00Z"
                     + "&checkPort=80&useInstancePort4Check=true&healthChecker=%7B%7D"
                     + "&withInstances=false&key=G%40%40s&logName=naming-server&logLevel=info"
                     + "&Listening-Configs=d%02G%02x%02dev%01&beat=%7B%22serviceName%22%3A%22G@@s"

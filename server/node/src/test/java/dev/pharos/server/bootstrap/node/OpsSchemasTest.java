@@ -20,6 +20,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -205,6 +206,13 @@ final class OpsSchemasTest {
         call("GET /overview", "");
         call("GET /config/listeners", CONFIG);
         call("GET /config/delivery", CONFIG);
+        call("GET /config/rollback", CONFIG + "&to=2020-01-01T00:00:00Z");
+        long modified =
+                at(call("GET /config/versions", CONFIG), "data")
+                        .objects("pageItems")
+                        .getLast()
+                        .number("at", 0);
+        call("GET /config/rollback", CONFIG + "&to=" + Instant.ofEpochMilli(modified));
         call("GET /lock/list", "");
         call("GET /login-report", "");
         call("DELETE /login-report", "");

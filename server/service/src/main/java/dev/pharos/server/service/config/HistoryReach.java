@@ -7,7 +7,6 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.config.PastState.Cause;
 import dev.pharos.server.service.config.PastState.Unknown;
 import dev.pharos.server.state.ConfigStateMachine;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -20,19 +19,28 @@ import java.util.stream.Stream;
  * the limits, and from versions whose rows are missing. In doubt, it treats rows as removed.
  *
  * @param hasArchive whether the history is in a database, which removes rows only by their age
+ * @param existedMillis the earliest time at which this store is known to have existed
  * @param retainedMillis the time from which the retention keeps all rows
  * @param versionsMax the number of rows that a data folder keeps for each configuration
  * @param completeMillis the time from which the limits of the whole history have removed no row
  */
-record HistoryReach(boolean hasArchive, long retainedMillis, int versionsMax, long completeMillis) {
+record HistoryReach(
+        boolean hasArchive,
+        long existedMillis,
+        long retainedMillis,
+        int versionsMax,
+        long completeMillis) {
 
     /** Examines the history in memory. Takes time in proportion to the number of rows. */
-    static HistoryReach of(ConfigHistoryService history, Duration retention, int versionsMax) {
+    static HistoryReach of(PastStates states) {
+        ConfigHistoryService history = states.history();
+        int versionsMax = states.versionsMax();
         ConfigStateMachine stored = history.stateMachine();
         long now = history.runtime().millis();
-        long retained = now - retention.toMillis();
+        long retained = now - states.retention().toMillis();
+        long existed = Math.min(states.startedMillis(), oldestTrace(stored));
         if (stored.historyArchive().isPresent()) {
-            return new HistoryReach(true, retained, Integer.MAX_VALUE, 0);
+            return new HistoryReach(true, existed, retained, Integer.MAX_VALUE, 0);
         }
         Optional<HistoryRow> first =
                 stored.historyRows().min(Comparator.comparingLong(HistoryRow::number));
@@ -41,7 +49,20 @@ record HistoryReach(boolean hasArchive, long retainedMillis, int versionsMax, lo
                 first.filter(row -> row.number() == 1).isEmpty()
                         && history.log().mayHaveTrimmedHistory();
         long complete = mayBeTrimmed ? oldest : lastWithoutRow(stored, oldest, versionsMax);
-        return new HistoryReach(false, retained, versionsMax, complete + 1);
+        return new HistoryReach(false, existed, retained, versionsMax, complete + 1);
+    }
+
+    private static long oldestTrace(ConfigStateMachine stored) {
+        return Stream.concat(
+                        stored.historyRows().map(HistoryRow::published),
+                        formal(stored).map(Configuration::created))
+                .mapToLong(Configuration.AuditStamp::atMillis)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private static Stream<Configuration> formal(ConfigStateMachine stored) {
+        return stored.configs().stream().flatMap(view -> view.value().formal().stream());
     }
 
     /**
@@ -56,9 +77,7 @@ record HistoryReach(boolean hasArchive, long retainedMillis, int versionsMax, lo
                         stored.historyRows()
                                 .filter(row -> hasRoom.test(row.key()))
                                 .map(HistoryRow::published),
-                        stored.configs().stream()
-                                .flatMap(view -> view.value().formal().stream())
-                                .map(Configuration::modified))
+                        formal(stored).map(Configuration::modified))
                 .mapToLong(Configuration.AuditStamp::atMillis)
                 .filter(millis -> millis < oldestMillis)
                 .max()
@@ -74,6 +93,16 @@ record HistoryReach(boolean hasArchive, long retainedMillis, int versionsMax, lo
                             new Phrase(
                                     "the history no longer reaches back to that time"
                                             + " (nacos.config.retention.days)")));
+        }
+        if (millis < existedMillis) {
+            // After a lost disk, the recovered configurations would otherwise count as newer.
+            return Optional.of(
+                    new Unknown(
+                            Cause.NEW_STORE,
+                            new Phrase(
+                                    "the history begins after that time, for example"
+                                            + " because the nodes have lost their data since"
+                                            + " then")));
         }
         return Optional.of(trimmed()).filter(_ -> millis < completeMillis);
     }

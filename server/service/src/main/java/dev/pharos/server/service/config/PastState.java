@@ -23,6 +23,7 @@ public sealed interface PastState {
     @JsonTypeName("RollbackCause")
     enum Cause implements JsonWord {
         RETENTION,
+        NEW_STORE,
         TRIMMED,
         SQL,
         OLD_TABLES,

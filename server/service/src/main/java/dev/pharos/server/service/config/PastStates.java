@@ -23,8 +23,15 @@ import java.util.function.Consumer;
  *
  * @param retention the age at which history rows are removed
  * @param versionsMax the number of rows that a data folder keeps for each configuration
+ * @param startedMillis the time at which this node started
  */
-public record PastStates(ConfigHistoryService history, Duration retention, int versionsMax) {
+public record PastStates(
+        ConfigHistoryService history, Duration retention, int versionsMax, long startedMillis) {
+
+    /** Creates the reader of a node that is starting now. */
+    public PastStates(ConfigHistoryService history, Duration retention, int versionsMax) {
+        this(history, retention, versionsMax, history.runtime().millis());
+    }
 
     /**
      * One configuration at the former time.
@@ -65,7 +72,7 @@ public record PastStates(ConfigHistoryService history, Duration retention, int v
                                 .computeIfAbsent(
                                         row.key(), _ -> new Timeline(atMillis, Optional.empty()))
                                 .add(row));
-        HistoryReach reach = HistoryReach.of(history, retention, versionsMax);
+        HistoryReach reach = HistoryReach.of(this);
         List<Past> configs = new ArrayList<>();
         timelines.forEach(
                 (key, one) ->

@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * published. If the version was published before the time, it is the answer. Otherwise a change is
  * missing from the history, and the state is unknown.
  */
-public final class Timeline {
+final class Timeline {
 
     private static final long SECOND_MILLIS = 1_000;
 
@@ -62,12 +62,12 @@ public final class Timeline {
     }
 
     /** Returns the users who have changed the main version since the time. */
-    public List<String> users() {
+    List<String> users() {
         return List.copyOf(users);
     }
 
     /** Returns the skill, prompt, MCP server or agent that the configuration is a part of. */
-    public Optional<InternalConfig> owner() {
+    Optional<InternalConfig> owner() {
         return firstSince
                 .or(() -> lastBefore)
                 .flatMap(row -> InternalConfig.of(row.key(), row.metadata()))

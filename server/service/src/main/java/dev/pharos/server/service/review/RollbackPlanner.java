@@ -77,8 +77,12 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
         }
     }
 
-    /** A planned change, and the former state that it restores. */
-    public record Step(ConfigChange change, Past past) {}
+    /**
+     * A planned change, and the former state that it restores.
+     *
+     * @param hasGray whether the configuration has a gray release now
+     */
+    public record Step(ConfigChange change, Past past, boolean hasGray) {}
 
     /** A configuration that the plan does not take back, or takes back only in part. */
     public record Doubt(ConfigKey key, Unknown why) {}
@@ -221,7 +225,14 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                     planner.plan(
                             caller, List.of(), new ChangePlanner.Edits(edits, _ -> false, true))) {
                 change.contents().forEach(ConfigContent::requireReadable);
-                own.steps.add(new Step(change, Objects.requireNonNull(byKey.get(change.key()))));
+                boolean hasGray =
+                        planner.rules()
+                                .stateMachine()
+                                .view(change.key())
+                                .filter(view -> !view.grays().isEmpty())
+                                .isPresent();
+                own.steps.add(
+                        new Step(change, Objects.requireNonNull(byKey.get(change.key())), hasGray));
             }
             draft.add(own);
         } catch (FaultException e) {

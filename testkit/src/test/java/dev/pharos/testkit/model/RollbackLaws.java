@@ -1,0 +1,237 @@
+package dev.pharos.testkit.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.server.api.review.RollbackPlan;
+import dev.pharos.server.service.config.PastState;
+import dev.pharos.server.service.encryption.KeyFile;
+import dev.pharos.testkit.database.DatabaseServer;
+import dev.pharos.testkit.golden.json.JsonValue.Members;
+import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.model.Model.ConfigName;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * A rollback to a random time restores the state that the test recorded at that time, in each
+ * store. {@code -Dseed=} repeats a failure.
+ */
+final class RollbackLaws {
+
+    private static final int MARKS = 4;
+    private static final int CHANGES_PER_MARK = 8;
+    private static final int ROLLBACKS = 12;
+
+    @TempDir private Path folder;
+
+    /** A test of a running node. */
+    private interface Law {
+        void check(Api api, HurriedNode node, Optional<Database> database) throws Exception;
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DATA_FOLDER", "NACOS_2_5", "POSTGRESQL_OFFICIAL"})
+    void restoresTheRecordOfARandomTime(Store store) throws Exception {
+        long seed = Long.getLong("seed", new SplittableRandom().nextLong());
+        run(
+                store,
+                (api, node, database) -> {
+                    List<String> done = new ArrayList<>();
+                    try {
+                        randomRun(api, node, store, new Choices(seed, true), done);
+                    } catch (AssertionError broken) {
+                        throw new AssertionError(
+                                "repeat with -Dseed=" + seed + "\n" + String.join("\n", done),
+                                broken);
+                    }
+                    if (database.isPresent()) {
+                        doesNotGuessAfterSql(api, node, store, database.get());
+                        findsVersionsBehindABusyHistory(api, node, store, database.get());
+                    }
+                });
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"DATA_FOLDER", "NACOS_2_5", "POSTGRESQL_OFFICIAL"})
+    @Tag("all")
+    void restoresTheRecordOfARandomTimeInTheOtherTables(Store store) throws Exception {
+        restoresTheRecordOfARandomTime(store);
+    }
+
+    private static void randomRun(
+            Api api, HurriedNode node, Store store, Choices choose, List<String> done)
+            throws Exception {
+        Model model = new Model();
+        ApiSteps calls = new ApiSteps(api, model, choose);
+        RollbackSteps rollbacks = new RollbackSteps(api, store, choose);
+        List<Supplier<String>> changes =
+                List.of(
+                        calls::publish,
+                        calls::publish,
+                        calls::publish,
+                        calls::remove,
+                        calls::publishGray);
+        for (int mark = 0; mark < MARKS; mark++) {
+            for (int i = 0; i < CHANGES_PER_MARK; i++) {
+                done.add(choose.of(changes).get());
+            }
+            done.add(rollbacks.mark(model));
+            if (mark == 1) {
+                new FeatureSteps(api, model, choose).startEncryption();
+            }
+        }
+        for (int i = 0; i < ROLLBACKS; i++) {
+            if (i == ROLLBACKS / 2) {
+                node.close();
+                node.start();
+            }
+            done.add(choose.of(changes).get());
+            done.add(rollbacks.rollBack(model));
+            new Reads(api, store, model).mainVersions();
+        }
+    }
+
+    private static void doesNotGuessAfterSql(
+            Api api, HurriedNode node, Store store, Database database) {
+        for (String dataId : List.of("updated", "untimed", "deleted", "overwritten", "later")) {
+            publish(api, "sql", dataId, "good");
+        }
+        Instant time = RollbackSteps.nextTime(store);
+        publish(api, "sql", "later", "bad");
+        database.run(
+                "UPDATE config_info SET content = 'by sql', gmt_modified = "
+                        + store.now()
+                        + " WHERE data_id IN ('updated', 'overwritten', 'later')");
+        database.run("UPDATE config_info SET content = 'by sql' WHERE data_id = 'untimed'");
+        database.run("DELETE FROM config_info WHERE data_id = 'deleted'");
+        publish(api, "sql", "overwritten", "bad");
+        await().pollInSameThread()
+                .untilAsserted(
+                        () -> {
+                            node.hurry(10);
+                            api.get("/v3/admin/cs/config")
+                                    .of(new ConfigName("sql", "deleted"))
+                                    .send()
+                                    .expect(false);
+                        });
+
+        RollbackPlan plan = RollbackSteps.plan(api, "sql", time, List.of());
+        assertThat(plan.unknown())
+                .filteredOn(one -> one.cause() == PastState.Cause.SQL)
+                .map(one -> one.name().dataId())
+                .containsExactly("deleted", "overwritten", "untimed", "updated");
+        assertThat(plan.changes())
+                .map(one -> one.change().name().dataId())
+                .containsExactly("later");
+
+        publish(api, "seconds", "a", "1");
+        Members stored =
+                api.get("/v3/admin/cs/config").of(new ConfigName("seconds", "a")).send().data();
+        Instant second =
+                Instant.ofEpochMilli(stored.number("modifyTime").orElseThrow().longValue());
+        assertThat(RollbackSteps.plan(api, "seconds", second.plusMillis(500), List.of()).unknown())
+                .map(RollbackPlan.Doubt::cause)
+                .containsExactly(PastState.Cause.SAME_SECOND);
+        assertThat(RollbackSteps.plan(api, "seconds", second.plusMillis(999), List.of()).unknown())
+                .isEmpty();
+    }
+
+    /** A node loads only the newest 50,000 rows. */
+    private static void findsVersionsBehindABusyHistory(
+            Api api, HurriedNode node, Store store, Database database) throws Exception {
+        ConfigName gone = new ConfigName("busy", "gone");
+        publish(api, "busy", "gone", "good");
+        Instant time = RollbackSteps.nextTime(store);
+        api.request("DELETE", "/v3/admin/cs/config").of(gone).send().expect(true);
+        node.close();
+        database.run(
+                "INSERT INTO his_config_info (id, data_id, group_id, tenant_id,"
+                        + " content, md5, op_type, gmt_modified"
+                        + database.kind().choose(")", ", encrypted_data_key)")
+                        + " SELECT 0, CONCAT('s', seq % 500), 'dubbo', 'other', '{}', '', 'U', "
+                        + store.historyNow()
+                        + " + INTERVAL '1' MINUTE"
+                        + database.kind()
+                                .choose(
+                                        " FROM seq_1_to_50000",
+                                        ", '' FROM generate_series(1, 50000) seq"));
+        node.start();
+
+        List<Members> rows =
+                api.get("/v3/admin/cs/history/list").of(gone).wholeList().send().items();
+        assertThat(rows).hasSize(2);
+        assertThat(
+                        api.get("/v3/admin/cs/history")
+                                .of(gone)
+                                .with("nid", rows.getFirst().text("id").orElseThrow())
+                                .send()
+                                .data()
+                                .text("content"))
+                .contains("good");
+        assertThat(
+                        api.get("/v3/console/ops/config/deleted")
+                                .with("namespaceId", "busy")
+                                .send()
+                                .items())
+                .hasSize(1);
+        assertThat(
+                        api.get("/v3/console/ops/audit")
+                                .with("since", time.toString())
+                                .with("until", Instant.now().toString())
+                                .with("text", "busy/")
+                                .send()
+                                .items())
+                .hasSize(1);
+        RollbackSteps.publish(api, RollbackSteps.plan(api, "busy", time, List.of()));
+        assertThat(api.get("/v3/admin/cs/config").of(gone).send().data().text("content"))
+                .contains("good");
+    }
+
+    private static void publish(Api api, String namespace, String dataId, String content) {
+        api.request("POST", "/v3/admin/cs/config")
+                .of(new ConfigName(namespace, dataId))
+                .with("content", content)
+                .send()
+                .expect(true);
+    }
+
+    private void run(Store store, Law law) throws Exception {
+        if (store.tables().isEmpty()) {
+            run(Optional.empty(), law);
+            return;
+        }
+        try (DatabaseServer server =
+                        StoreLaws.startServer(folder, store.tables().orElseThrow().kind());
+                Database database = new Database(server, store)) {
+            run(Optional.of(database), law);
+        }
+    }
+
+    private void run(Optional<Database> database, Law law) throws Exception {
+        Map<String, String> settings =
+                new HashMap<>(database.map(Database::settings).orElse(Map.of()));
+        settings.put(
+                "pharos.encryption.key-file",
+                Files.writeString(folder.resolve("keys"), KeyFile.newKey()).toString());
+        int port = FreePorts.forNode();
+        try (HurriedNode node = new HurriedNode(folder.resolve("data"), port, settings)) {
+            node.start();
+            law.check(new Api(port), node, database);
+        }
+    }
+}
