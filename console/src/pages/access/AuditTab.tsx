@@ -44,6 +44,8 @@ export function AuditTab() {
             { value: 'others', label: t('All else') },
           ]}
         />
+      </div>
+      <div className="filters">
         <TimeField label={t('Since')} value={filter.since} onChange={(since) => setFilter({ since })} />
         <TimeField label={t('Until')} value={filter.until} onChange={(until) => setFilter({ until })} />
       </div>

@@ -159,22 +159,35 @@ final class RollbackLaws {
         Instant time = RollbackSteps.nextTime(store);
         api.request("DELETE", "/v3/admin/cs/config").of(gone).send().expect(true);
         node.close();
+        boolean hasDataKey = store != Store.NACOS_1_1;
         database.run(
-                "INSERT INTO his_config_info (id, data_id, group_id, tenant_id,"
-                        + " content, md5, op_type, gmt_modified"
-                        + database.kind().choose(")", ", encrypted_data_key)")
-                        + " SELECT 0, CONCAT('s', seq % 500), 'dubbo', 'other', '{}', '', 'U', "
-                        + store.historyNow()
-                        + " + INTERVAL '1' MINUTE"
-                        + database.kind()
-                                .choose(
-                                        " FROM seq_1_to_50000",
-                                        ", '' FROM generate_series(1, 50000) seq"));
+                ("INSERT INTO his_config_info (id, data_id, group_id, tenant_id,"
+                                + " content, md5, op_type, gmt_modified%s) SELECT 0, CONCAT('s',"
+                                + " MOD(seq,"
+                                + " 500)), 'dubbo', 'other', '{}', '', 'U', %s + INTERVAL '1'"
+                                + " MINUTE%s"
+                                + " FROM %s")
+                        .formatted(
+                                hasDataKey ? ", encrypted_data_key" : "",
+                                store.historyNow(),
+                                hasDataKey ? ", ''" : "",
+                                database.kind()
+                                        .choose(
+                                                "seq_1_to_50000",
+                                                "generate_series(1, 50000) seq")));
         node.start();
 
         List<Members> rows =
                 api.get("/v3/admin/cs/history/list").of(gone).wholeList().send().items();
         assertThat(rows).hasSize(2);
+        Api.Answer second =
+                api.get("/v3/admin/cs/history/list")
+                        .of(gone)
+                        .with("pageNo", "2")
+                        .with("pageSize", "1")
+                        .send();
+        assertThat(second.items()).containsExactly(rows.getLast());
+        assertThat(second.text()).contains("\"totalCount\":2");
         assertThat(
                         api.get("/v3/admin/cs/history")
                                 .of(gone)

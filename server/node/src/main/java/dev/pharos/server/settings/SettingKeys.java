@@ -873,7 +873,8 @@ public final class SettingKeys {
                             RetentionJob.Retention.STANDARD.versions(),
                             "1..256"),
                     "The maximum number of history entries for one configuration. Every ten"
-                            + " minutes, the oldest entries above this limit are removed.");
+                            + " minutes, the oldest entries above this limit are removed. A"
+                            + " database keeps them in its table.");
     public static final SettingKey<Long> CONFIG_MEMORY =
             CONFIGURATIONS.free(
                     SettingKey.memory("pharos.config.memory-max", 4),

@@ -40,6 +40,11 @@ public record Page<T>(
             return new Request(number, size);
         }
 
+        /** Returns the number of items up to the end of this page. It is at most 2^31 - 1. */
+        public long end() {
+            return (long) Math.min((double) number * size, Integer.MAX_VALUE);
+        }
+
         private static void require(String field, long value, int least) {
             if (value < least) {
                 throw FaultException.invalid(
@@ -56,6 +61,12 @@ public record Page<T>(
         long from = page.number() > pages ? all.size() : (page.number() - 1) * page.size();
         long to = from + Math.min(page.size(), all.size() - from);
         return new Page<>(all.size(), page.number(), pages, all.subList((int) from, (int) to));
+    }
+
+    /** Works like {@link #of}, for a list of which only the first items are loaded. */
+    public static <T> Page<T> ofFirst(List<T> first, long total, Request page) {
+        long pages = page.size() == 0 ? 0 : Math.ceilDiv(total, page.size());
+        return new Page<>(total, page.number(), pages, of(first, page).items());
     }
 
     /** Returns the same page with converted items. */

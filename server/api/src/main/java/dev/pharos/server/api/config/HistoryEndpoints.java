@@ -97,13 +97,20 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
     }
 
     private HttpResponse list(Request request) {
-        List<HistoryRow> rows = configs.history().rows(request.caller(), request.get(KEY));
+
         Page.Request wanted = request.get(PAGE);
         if (request.api().generation() == 3) {
-            return Results.page(Page.of(rows, wanted), ConfigInfoJson::historyRow);
+            return Results.page(
+                    configs.history().page(request.caller(), request.get(KEY), wanted),
+                    ConfigInfoJson::historyRow);
         }
         Page<HistoryRow> page =
-                Page.of(rows, new Page.Request(wanted.number(), Math.min(wanted.size(), PAGE_MAX)));
+                configs.history()
+                        .page(
+                                request.caller(),
+                                request.get(KEY),
+                                new Page.Request(
+                                        wanted.number(), Math.min(wanted.size(), PAGE_MAX)));
         return Responses.object(
                 request, json -> Results.pageMembers(json, page, ConfigJson::historyRow));
     }

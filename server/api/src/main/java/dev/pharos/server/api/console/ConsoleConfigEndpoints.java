@@ -338,7 +338,7 @@ public record ConsoleConfigEndpoints(
     }
 
     private Page<ConfigVersions.Version> listVersions(Request r) {
-        return Page.of(versions.versions(r.caller(), r.get(KEY)), r.get(PAGE));
+        return versions.versions(r.caller(), r.get(KEY), r.get(PAGE));
     }
 
     private VersionContent version(Request r) {

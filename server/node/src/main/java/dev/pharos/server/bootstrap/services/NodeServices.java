@@ -22,6 +22,7 @@ import dev.pharos.server.service.asset.AssetService;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.InternalConfigCheck;
 import dev.pharos.server.service.config.OversizeConfigs;
+import dev.pharos.server.service.config.PastStates;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.EditRules;
@@ -144,7 +145,11 @@ public record NodeServices(
                         guard,
                         configService,
                         namespaces,
-                        components.retention(),
+                        new PastStates(
+                                configService.history(),
+                                components.retention().history(),
+                                components.retention().versions(),
+                                held.store()::beganMillis),
                         log.database().isPresent()),
                 memory);
     }

@@ -17,7 +17,6 @@ import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.PastStates;
 import dev.pharos.server.service.config.edit.ApprovedChanges;
 import dev.pharos.server.service.config.namespace.NamespaceService;
-import dev.pharos.server.service.retention.RetentionJob;
 import dev.pharos.server.service.review.ChangePlanner;
 import dev.pharos.server.service.review.DeliveryService;
 import dev.pharos.server.service.review.GrayService;
@@ -78,7 +77,7 @@ public record ReviewServices(
             NamespaceGuard guard,
             ConfigService configs,
             NamespaceService namespaces,
-            RetentionJob.Retention retention,
+            PastStates past,
             boolean hasDatabase) {
         ReviewLog log = guard.log();
         ApprovedChanges approved = new ApprovedChanges(configs.editor());
@@ -89,11 +88,7 @@ public record ReviewServices(
                 new RequestService(log, guard, planner, approved, publisher, gray),
                 new ProtectionService(log, guard, namespaces, hasDatabase),
                 new GrayService(configs, approved, guard),
-                new RollbackPlanner(
-                        new PastStates(
-                                configs.history(), retention.history(), retention.versions()),
-                        planner,
-                        approved));
+                new RollbackPlanner(past, planner, approved));
     }
 
     /**

@@ -11,6 +11,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.service.Page;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
@@ -18,7 +19,6 @@ import dev.pharos.server.spi.store.HistoryArchive;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
@@ -27,8 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Reads the earlier versions of configurations, and removes old versions.
@@ -48,14 +50,51 @@ public record ConfigHistoryService(
         return stateMachine.history(key);
     }
 
-    /** Returns the history of a configuration, newest first. Blocks the caller. */
-    public List<HistoryRow> rows(Caller caller, ConfigKey key) {
-        List<HistoryRow> rows = new ArrayList<>();
+    /** The newest rows of a configuration, newest first, and the number of all its rows. */
+    public record Newest(List<HistoryRow> rows, long total) {}
+
+    /**
+     * Returns the newest rows of a configuration. A database can have very many rows, so only
+     * {@code count} rows are kept in memory. Blocks the caller.
+     */
+    public Newest newest(Caller caller, ConfigKey key, long count) {
+        Deque<HistoryRow> rows = new ArrayDeque<>();
+        AtomicLong total = new AtomicLong();
         scan(
                 caller,
                 key,
-                row -> rows.add(rows.isEmpty() ? row : row.sharingValuesOf(rows.getLast())));
-        return rows.reversed();
+                row -> {
+                    total.incrementAndGet();
+                    rows.addFirst(rows.isEmpty() ? row : row.sharingValuesOf(rows.getFirst()));
+                    if (rows.size() > count) {
+                        rows.removeLast();
+                    }
+                });
+        return new Newest(List.copyOf(rows), total.get());
+    }
+
+    /** Returns a page of the history of a configuration, newest first. Blocks the caller. */
+    public Page<HistoryRow> page(Caller caller, ConfigKey key, Page.Request page) {
+        Newest newest = newest(caller, key, page.end());
+        return Page.ofFirst(newest.rows(), newest.total(), page);
+    }
+
+    /** Returns one of the matching rows. {@code choice} gets the older row first. */
+    private Optional<HistoryRow> find(
+            Caller caller,
+            ConfigKey key,
+            Predicate<HistoryRow> matches,
+            BinaryOperator<HistoryRow> choice) {
+        Map<ConfigKey, HistoryRow> found = new HashMap<>();
+        scan(
+                caller,
+                key,
+                row -> {
+                    if (matches.test(row)) {
+                        found.merge(key, row, choice);
+                    }
+                });
+        return Optional.ofNullable(found.get(key));
     }
 
     /**
@@ -163,10 +202,13 @@ public record ConfigHistoryService(
         Optional<ConfigView> view = stateMachine.view(row.key());
         Optional<String> gray = row.gray().map(GrayRelease.Rule::name);
         Optional<HistoryRow> next =
-                rows(caller, row.key()).reversed().stream()
-                        .filter(one -> one.number() > row.number())
-                        .filter(one -> one.gray().map(GrayRelease.Rule::name).equals(gray))
-                        .findFirst();
+                find(
+                        caller,
+                        row.key(),
+                        one ->
+                                one.number() > row.number()
+                                        && one.gray().map(GrayRelease.Rule::name).equals(gray),
+                        (older, _) -> older);
         return switch (row.operation()) {
             case DELETE -> Optional.empty();
             case INSERT -> Optional.of(successor(change));
@@ -197,10 +239,14 @@ public record ConfigHistoryService(
         }
         return config.flatMap(
                 _ ->
-                        rows(caller, key).stream()
-                                .filter(row -> row.gray().isEmpty())
-                                .filter(row -> row.operation() == HistoryRow.Operation.UPDATE)
-                                .findFirst()
+                        find(
+                                        caller,
+                                        key,
+                                        row ->
+                                                row.gray().isEmpty()
+                                                        && row.operation()
+                                                                == HistoryRow.Operation.UPDATE,
+                                        (_, newer) -> newer)
                                 .flatMap(row -> row(row.number())));
     }
 

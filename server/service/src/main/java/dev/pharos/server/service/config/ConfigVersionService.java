@@ -1,11 +1,13 @@
 package dev.pharos.server.service.config;
 
+import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.service.Page;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.spi.Caller;
@@ -21,10 +23,15 @@ import java.util.Optional;
  */
 public record ConfigVersionService(ConfigService configs) {
 
-    /** Returns the versions of a configuration, newest first. */
-    public List<ConfigVersions.Version> versions(Caller caller, ConfigKey key) {
-        return ConfigVersions.of(
-                key, configs.findStored(caller, key), configs.history().rows(caller, key));
+    /** The rows that are read beyond a page, because a version needs the row before its own. */
+    private static final int EXTRA_ROWS = 1_000;
+
+    /** Returns a page of the versions of a configuration, newest first. */
+    public Page<ConfigVersions.Version> versions(Caller caller, ConfigKey key, Page.Request page) {
+        Optional<ConfigView> current = configs.findStored(caller, key);
+        var newest = configs.history().newest(caller, key, page.end() + EXTRA_ROWS);
+        List<ConfigVersions.Version> first = ConfigVersions.of(key, current, newest.rows());
+        return Page.ofFirst(first, first.size() + newest.total() - newest.rows().size(), page);
     }
 
     /**

@@ -7,8 +7,10 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.config.PastState.Cause;
 import dev.pharos.server.service.config.PastState.Unknown;
 import dev.pharos.server.state.ConfigStateMachine;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -19,17 +21,23 @@ import java.util.stream.Stream;
  * the limits, and from versions whose rows are missing. In doubt, it treats rows as removed.
  *
  * @param hasArchive whether the history is in a database, which removes rows only by their age
- * @param existedMillis the earliest time at which this store is known to have existed
+ * @param lost the period whose changes may have been lost with a former store
  * @param retainedMillis the time from which the retention keeps all rows
  * @param versionsMax the number of rows that a data folder keeps for each configuration
  * @param completeMillis the time from which the limits of the whole history have removed no row
  */
 record HistoryReach(
         boolean hasArchive,
-        long existedMillis,
+        LostPeriod lost,
         long retainedMillis,
         int versionsMax,
         long completeMillis) {
+
+    /**
+     * The period between the last change that a new or restored store knows and the beginning of
+     * that store. Both times are exclusive.
+     */
+    record LostPeriod(long knownMillis, long beganMillis) {}
 
     /** Examines the history in memory. Takes time in proportion to the number of rows. */
     static HistoryReach of(PastStates states) {
@@ -38,9 +46,9 @@ record HistoryReach(
         ConfigStateMachine stored = history.stateMachine();
         long now = history.runtime().millis();
         long retained = now - states.retention().toMillis();
-        long existed = Math.min(states.startedMillis(), oldestTrace(stored));
+        LostPeriod lost = lostPeriod(stored, states.beganMillis().getAsLong());
         if (stored.historyArchive().isPresent()) {
-            return new HistoryReach(true, existed, retained, Integer.MAX_VALUE, 0);
+            return new HistoryReach(true, lost, retained, Integer.MAX_VALUE, 0);
         }
         Optional<HistoryRow> first =
                 stored.historyRows().min(Comparator.comparingLong(HistoryRow::number));
@@ -49,16 +57,37 @@ record HistoryReach(
                 first.filter(row -> row.number() == 1).isEmpty()
                         && history.log().mayHaveTrimmedHistory();
         long complete = mayBeTrimmed ? oldest : lastWithoutRow(stored, oldest, versionsMax);
-        return new HistoryReach(false, existed, retained, versionsMax, complete + 1);
+        return new HistoryReach(false, lost, retained, versionsMax, complete + 1);
     }
 
-    private static long oldestTrace(ConfigStateMachine stored) {
-        return Stream.concat(
-                        stored.historyRows().map(HistoryRow::published),
-                        formal(stored).map(Configuration::created))
-                .mapToLong(Configuration.AuditStamp::atMillis)
-                .min()
-                .orElse(Long.MAX_VALUE);
+    private static LostPeriod lostPeriod(ConfigStateMachine stored, long beganMillis) {
+        OptionalLong known =
+                Stream.of(
+                                stored.historyRows().map(HistoryRow::changed),
+                                formal(stored).map(Configuration::created),
+                                formal(stored).map(Configuration::modified))
+                        .flatMap(stamps -> stamps)
+                        .mapToLong(Configuration.AuditStamp::atMillis)
+                        .filter(millis -> millis < beganMillis)
+                        .max();
+        // A database that is older than the data folders has outlived them.
+        boolean hasSurvived = known.isPresent() && stored.historyArchive().isPresent();
+        return new LostPeriod(hasSurvived ? beganMillis : known.orElse(-1), beganMillis);
+    }
+
+    /** Returns a reason if no state is known at this time, because the data was lost later. */
+    Optional<Unknown> lossAt(long millis) {
+        // The time is rounded up, so that the operator can use it for the next rollback.
+        Phrase reason =
+                new Phrase(
+                                "the nodes started with empty or restored data at"
+                                        + " {time}, and the history lacks the changes before that"
+                                        + " start")
+                        .with(
+                                "time",
+                                Instant.ofEpochSecond(Math.ceilDiv(lost.beganMillis(), 1_000)));
+        return Optional.of(new Unknown(Cause.DATA_LOSS, reason))
+                .filter(_ -> millis > lost.knownMillis() && millis < lost.beganMillis());
     }
 
     private static Stream<Configuration> formal(ConfigStateMachine stored) {
@@ -94,17 +123,7 @@ record HistoryReach(
                                     "the history no longer reaches back to that time"
                                             + " (nacos.config.retention.days)")));
         }
-        if (millis < existedMillis) {
-            // After a lost disk, the recovered configurations would otherwise count as newer.
-            return Optional.of(
-                    new Unknown(
-                            Cause.NEW_STORE,
-                            new Phrase(
-                                    "the history begins after that time, for example"
-                                            + " because the nodes have lost their data since"
-                                            + " then")));
-        }
-        return Optional.of(trimmed()).filter(_ -> millis < completeMillis);
+        return lossAt(millis).or(() -> Optional.of(trimmed()).filter(_ -> millis < completeMillis));
     }
 
     /** Returns why changes of a configuration with this number of rows may be missing. */

@@ -23,7 +23,7 @@ public sealed interface PastState {
     @JsonTypeName("RollbackCause")
     enum Cause implements JsonWord {
         RETENTION,
-        NEW_STORE,
+        DATA_LOSS,
         TRIMMED,
         SQL,
         OLD_TABLES,

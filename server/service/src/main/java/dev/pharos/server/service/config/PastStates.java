@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Reads from the history which state the configurations of a namespace had at a former time.
@@ -23,15 +24,13 @@ import java.util.function.Consumer;
  *
  * @param retention the age at which history rows are removed
  * @param versionsMax the number of rows that a data folder keeps for each configuration
- * @param startedMillis the time at which this node started
+ * @param beganMillis returns when the nodes started with empty or restored data, or 0
  */
 public record PastStates(
-        ConfigHistoryService history, Duration retention, int versionsMax, long startedMillis) {
-
-    /** Creates the reader of a node that is starting now. */
-    public PastStates(ConfigHistoryService history, Duration retention, int versionsMax) {
-        this(history, retention, versionsMax, history.runtime().millis());
-    }
+        ConfigHistoryService history,
+        Duration retention,
+        int versionsMax,
+        LongSupplier beganMillis) {
 
     /**
      * One configuration at the former time.

@@ -75,6 +75,10 @@ final class Timeline {
     }
 
     PastState state(HistoryReach reach) {
+        Optional<Unknown> loss = reach.lossAt(atMillis);
+        if (loss.isPresent()) {
+            return loss.get();
+        }
         if (reach.hasArchive() && lastBefore.filter(this::isInSameSecond).isPresent()) {
             return new Unknown(
                     Cause.SAME_SECOND,

@@ -63,7 +63,9 @@ final class PastStatesTest {
                     new AccessControl(() -> AccessView.EMPTY),
                     WriteGuard.NONE);
     private final ConfigHistoryService history = new ConfigHistoryService(runtime, log, stored);
-    private PastStates states = new PastStates(history, RETENTION, VERSIONS);
+    private long beganMillis;
+    private final PastStates states =
+            new PastStates(history, RETENTION, VERSIONS, () -> beganMillis);
 
     /** The clock starts at 0, which a history row uses for an unknown time. */
     @BeforeEach
@@ -145,22 +147,23 @@ final class PastStatesTest {
     @Test
     void doesNotRemoveWhatWasRecoveredIntoANewStore() {
         long beforeTheLoss = mark();
-        long started = mark();
-        states = new PastStates(history, RETENTION, VERSIONS);
+        beganMillis = mark();
         mark();
         publish("recovered", "1");
-        assertThat(at(beforeTheLoss, "recovered")).isEqualTo("NEW_STORE");
-        assertThat(at(started, "recovered")).isEqualTo("absent");
+        assertThat(at(beforeTheLoss, "recovered")).isEqualTo("DATA_LOSS");
+        assertThat(at(beganMillis, "recovered")).isEqualTo("absent");
     }
 
     @Test
-    void aRestartDoesNotMakeTheStoreNew() {
-        publish("old", "1");
-        long time = mark();
-        mark();
-        publish("new", "1");
-        states = new PastStates(history, RETENTION, VERSIONS);
-        assertThat(at(time, "new")).isEqualTo("absent");
+    void knowsNothingBetweenABackupAndItsRestore() {
+        publish("a", "1");
+        long inTheBackup = mark();
+        publish("a", "2");
+        long afterTheBackup = mark();
+        beganMillis = mark();
+        assertThat(at(afterTheBackup, "a")).isEqualTo("DATA_LOSS");
+        assertThat(at(inTheBackup, "a")).isEqualTo("1");
+        assertThat(at(beganMillis, "a")).isEqualTo("unchanged");
     }
 
     /** Lets time pass, and returns the time of the next change. */

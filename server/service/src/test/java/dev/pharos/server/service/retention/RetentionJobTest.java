@@ -111,9 +111,9 @@ final class RetentionJobTest {
         assertThat(historyContents(KEY)).containsExactly("first", "first");
 
         runtime.pass(HOUR.multipliedBy(2));
-        assertThat(configs.history().rows(CALLER, KEY)).hasSize(1);
+        assertThat(configs.history().recentRows(CALLER, KEY)).hasSize(1);
         runtime.pass(Duration.ofDays(20));
-        assertThat(configs.history().rows(CALLER, KEY)).isEmpty();
+        assertThat(configs.history().recentRows(CALLER, KEY)).isEmpty();
         assertThat(configs.find(CALLER, KEY)).isPresent();
     }
 
@@ -136,11 +136,11 @@ final class RetentionJobTest {
         publish(KEY, "first");
         publish(KEY, "second");
         runtime.pass(HOUR);
-        assertThat(configs.history().rows(CALLER, KEY)).hasSize(2);
+        assertThat(configs.history().recentRows(CALLER, KEY)).hasSize(2);
 
         leads = true;
         runtime.pass(HOUR);
-        assertThat(configs.history().rows(CALLER, KEY)).hasSize(1);
+        assertThat(configs.history().recentRows(CALLER, KEY)).hasSize(1);
     }
 
     @Test
@@ -318,7 +318,7 @@ final class RetentionJobTest {
 
     /** Returns the history contents; an update records the content before it. */
     private List<String> historyContents(ConfigKey key) {
-        return configs.history().rows(CALLER, key).stream()
+        return configs.history().recentRows(CALLER, key).stream()
                 .map(
                         row ->
                                 configs.history()
