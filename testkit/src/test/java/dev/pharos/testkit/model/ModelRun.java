@@ -169,6 +169,7 @@ final class ModelRun {
         return Stream.concat(
                 Stream.of(
                         new Step(8, false, features::changeTwoFields),
+                        new Step(4, false, new EffectSteps(api, model, choose)::loseAReceiver),
                         new Step(6, false, () -> features.removeBesideGray(node)),
                         new Step(6, false, features::changeAgent),
                         new Step(

@@ -277,6 +277,7 @@ final class ArchitectureTest {
         checkStackedLayers(
                 SERVICE_CONFIG,
                 config + ".edit",
+                config + ".stay",
                 config,
                 config + ".namespace",
                 config + ".search",

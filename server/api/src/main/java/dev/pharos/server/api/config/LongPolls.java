@@ -114,15 +114,20 @@ public final class LongPolls implements Endpoints {
         boolean mayPark = !request.get(NO_WAIT);
         HttpCall call = request.call();
         Subscriber subscriber = subscriber(call, caller);
+        String socketIp = call.remote().getAddress().getHostAddress();
         return changed.thenCompose(
                 found -> {
-                    LongPoll poll = new LongPoll(subscriber, lines);
+                    var visit =
+                            new PollVisit(
+                                    configs.stays().open(subscriber, socketIp), reader, !mayPark);
+                    LongPoll poll = new LongPoll(subscriber, lines, visit);
+                    visit.begin(caller, lines, poll.response);
                     if (!found.isEmpty() || !mayPark) {
                         poll.changed(found);
                         return poll.response;
                     }
-                    FaultException.throwIfPresent(readiness.unreadyReason());
                     try {
+                        FaultException.throwIfPresent(readiness.unreadyReason());
                         poll.park(caller, Duration.ofMillis(hold), call);
                         var _ =
                                 configs.listeners()
@@ -176,12 +181,14 @@ public final class LongPolls implements Endpoints {
         private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
 
         private final Set<ConfigKey> returned;
+        private final PollVisit visit;
 
         /**
          * Creates a poll. If the client's previous poll was answered with a change, this new poll
          * proves that the answer has arrived. The constructor records this.
          */
-        LongPoll(Subscriber subscriber, List<ListenedConfig> lines) {
+        LongPoll(Subscriber subscriber, List<ListenedConfig> lines, PollVisit visit) {
+            this.visit = visit;
             this.subscriber = subscriber;
 
             this.returned = configs.listeners().returned(subscriber, lines);
@@ -243,11 +250,13 @@ public final class LongPolls implements Endpoints {
         synchronized void changed(List<ListenedConfig> changed) {
             if (!response.isDone()) {
                 configs.listeners().told(subscriber, changed);
+                visit.answer(changed);
                 response.complete(LongPolls.response(changed));
             }
         }
 
-        void unchanged() {
+        synchronized void unchanged() {
+            visit.answer(List.of());
             response.complete(LongPolls.response(List.of()));
         }
 
@@ -271,7 +280,7 @@ public final class LongPolls implements Endpoints {
                 // missed the subscriptions that were added afterwards, so remove them here.
                 configs.listeners().removeChannel(this);
             }
-            call.disconnected().thenRun(this::unchanged);
+            call.disconnected().thenRun(visit::close).thenRun(this::unchanged);
             call.shutdown().thenRun(this::unchanged);
         }
     }

@@ -25,6 +25,8 @@ import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.ServiceHistoryService;
 import dev.pharos.server.service.naming.ServiceHistoryService.Gone;
 import dev.pharos.server.service.naming.ServiceHistoryService.GoneInstances;
+import dev.pharos.server.service.review.EffectService;
+import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.naming.AddressFilter;
 import dev.pharos.server.spi.naming.InstanceEvent;
@@ -34,13 +36,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /**
  * Lists the events of a service, and searches for instances by address. Operators use these
  * endpoints to find an instance, or to learn why it was removed.
+ *
+ * @param suspects finds the clients at some addresses that have disconnected soon after a change
  */
 public record ServiceHistoryEndpoints(
-        ServiceHistoryService histories, ServiceCatalogService catalog) implements Endpoints {
+        ServiceHistoryService histories,
+        ServiceCatalogService catalog,
+        BiFunction<Caller, List<String>, EffectService.Suspects> suspects)
+        implements Endpoints {
     /**
      * The service whose events are listed. The form {@code group@@name} is accepted too, because
      * users copy it from logs.
@@ -61,6 +69,13 @@ public record ServiceHistoryEndpoints(
 
     /** The maximum number of removed instances in a search result. */
     private static final int GONE_MAX = 100;
+
+    /** The events that a bad configuration can cause. */
+    private static final Set<InstanceEvent.Kind> FAILURES =
+            Set.of(
+                    InstanceEvent.Kind.REMOVED,
+                    InstanceEvent.Kind.UNHEALTHY,
+                    InstanceEvent.Kind.UNCONFIRMED);
 
     private record Found(ServiceName service, Instance instance) {}
 
@@ -94,12 +109,46 @@ public record ServiceHistoryEndpoints(
                         .filter(one -> kind.isEmpty() || kind.get() == one.event().kind())
                         .toList();
         var page = Page.of(request.get(OLDEST_FIRST) ? found : found.reversed(), request.get(PAGE));
+        List<String> ips =
+                page.items().stream()
+                        .map(ServiceHistoryService.Entry::event)
+                        .filter(event -> FAILURES.contains(event.kind()))
+                        .map(event -> event.address().ip())
+                        .distinct()
+                        .toList();
+        EffectService.Suspects changes = suspects.apply(request.caller(), ips);
         return Results.object(
                 json ->
                         Results.pageMembers(
-                                json.texts("silentNodes", history.silentNodes()),
+                                json.texts("silentNodes", history.silentNodes())
+                                        .texts("nodesWithoutChanges", changes.silentNodes()),
                                 page,
-                                new EventJson(histories::nameOf)::write));
+                                (item, entry) -> writeEvent(item, entry, changes)));
+    }
+
+    /** Writes an event, with the change that a client at its address received shortly before. */
+    private void writeEvent(
+            JsonWriter json, ServiceHistoryService.Entry entry, EffectService.Suspects changes) {
+        new EventJson(histories::nameOf).write(json, entry);
+        InstanceEvent event = entry.event();
+        changes.before(event.address().ip(), event.atMillis())
+                .filter(_ -> FAILURES.contains(event.kind()))
+                .ifPresent(
+                        one ->
+                                json.object(
+                                        "change",
+                                        change ->
+                                                change.text(
+                                                                "namespaceId",
+                                                                one.key().namespace().id())
+                                                        .text("groupName", one.key().group())
+                                                        .text("dataId", one.key().dataId())
+                                                        .number(
+                                                                "receivedAt",
+                                                                one.departure().receivedAt())
+                                                        .number(
+                                                                "afterMillis",
+                                                                one.departure().afterMillis())));
     }
 
     private HttpResponse search(Request request) {

@@ -9,6 +9,7 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.service.review.DeliveryService;
 import dev.pharos.server.service.review.DeliveryService.Delivery;
+import dev.pharos.server.service.review.EffectService;
 import dev.pharos.server.service.review.RequestService;
 import java.util.List;
 
@@ -35,7 +36,17 @@ public record DeliveryEndpoints(DeliveryService deliveries, RequestService reque
                                         + " listeners with outdated content")
                         .atOps("/request/delivery")
                         .takes(ID)
-                        .answers(Delivery.class, this::ofRequest));
+                        .answers(Delivery.class, this::ofRequest),
+                get(
+                                USER,
+                                "Shows how many clients have received each recent"
+                                        + " version of a configuration, and which of them"
+                                        + " disconnected soon afterwards")
+                        .atOps("/config/effect")
+                        .takes(KEY)
+                        .answers(
+                                EffectService.Effects.class,
+                                r -> deliveries.effects().of(r.caller(), r.get(KEY))));
     }
 
     private Delivery ofRequest(Request r) {

@@ -69,8 +69,7 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
         Optional<ConfigView.SelectedVersion> found = configs.select(call.caller(), key, reader);
         // A held listener keeps its content, even if its application reads the stored content.
         if (tag.isEmpty() && !configs.listeners().holds().isHeld(key, call.client().md5(key))) {
-            String md5 = found.map(one -> one.content().md5()).orElse(ConfigContent.NO_MD5);
-            call.client().fetched(key, md5);
+            call.client().fetched(key, found);
         }
         int length = found.map(one -> one.content().text().length()).orElse(0);
         if (length <= Payload.SMALL_BYTES / ConfigValidator.JSON_BYTES_MAX) {
@@ -246,6 +245,9 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
                     client.removeListened(listening.key());
                 }
                 throw full;
+            }
+            if (isNew) {
+                client.visit().listens(call.caller(), listening.key(), listening.md5());
             }
         }
         if (client.isClosed()) {

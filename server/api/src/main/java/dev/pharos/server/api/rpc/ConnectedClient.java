@@ -1,6 +1,7 @@
 package dev.pharos.server.api.rpc;
 
 import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.contact.ReturnTime;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ConfigKey;
@@ -17,6 +18,7 @@ import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.naming.ServiceJson;
 import dev.pharos.server.service.config.ListenedConfig;
+import dev.pharos.server.service.config.stay.Visit;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeAddress;
@@ -63,6 +65,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private final ClientId id;
     private final RpcDispatcher.Services services;
     private final ListEncoder encoder;
+    private final Visit visit;
     private final Map<ConfigKey, ListenedConfig> listenedConfigs = new ConcurrentHashMap<>();
 
     /** The changed configurations that the client has been notified of but has not fetched yet. */
@@ -103,6 +106,10 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         this.id = ClientId.connection(connection.id());
         this.services = services;
         this.encoder = encoder;
+        this.visit =
+                services.configs()
+                        .stays()
+                        .open(subscriber(), connection.remote().getAddress().getHostAddress());
     }
 
     /**
@@ -115,6 +122,10 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
     ClientId id() {
         return id;
+    }
+
+    Visit visit() {
+        return visit;
     }
 
     /**
@@ -249,7 +260,10 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      * knows which version the client has. A client also reports its md5 in its next listen request,
      * but the Python and Rust SDKs send that request only minutes later.
      */
-    void fetched(ConfigKey key, String md5) {
+    void fetched(ConfigKey key, Optional<ConfigView.SelectedVersion> found) {
+        String md5 = found.map(one -> one.content().md5()).orElse(ConfigContent.NO_MD5);
+        visit.fetched(
+                key, found, Optional.ofNullable(listenedConfigs.get(key)).map(ListenedConfig::md5));
         listenedConfigs.computeIfPresent(
                 key,
                 (_, known) ->
@@ -287,6 +301,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
     void removeListened(ConfigKey key) {
         listenedConfigs.remove(key);
+        visit.unlistens(key);
         announced.remove(key);
     }
 
@@ -305,6 +320,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
                     yield !connection.isClosed();
                 }
                 announced.add(changed.key());
+                visit.notified();
                 yield connection.offer(new ConfigPush(changed, listening));
             }
         };

@@ -38,6 +38,7 @@ import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.client.PushChannel;
+import dev.pharos.server.spi.client.Stay;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.CommitHandler;
 import dev.pharos.server.spi.log.MemberLevels;
@@ -119,6 +120,23 @@ final class LongPollsTest {
         publish("a");
         assertThat(body(response)).contains("app.yaml");
         assertThat(watchers()).isEmpty();
+    }
+
+    @Test
+    void recordsAClientThatDoesNotPollAgainAfterAChange() {
+        runtime.pass(Duration.ofSeconds(1));
+        var _ = listen("30000");
+        publish(NEWER);
+        runtime.pass(Duration.ofSeconds(10));
+        Stay.Filter filter = new Stay.Filter(List.of(KEY), List.of());
+        Stay left = configs.stays().report(filter).stays().getLast();
+        assertThat(left.start()).isEqualTo(Stay.Start.CHANGED);
+        assertThat(left.hasLeft()).isTrue();
+
+        var _ = listen("30000", NEWER_MD5);
+        assertThat(configs.stays().report(filter).stays())
+                .extracting(Stay::end)
+                .endsWith(Stay.End.OPEN);
     }
 
     @Test

@@ -83,6 +83,11 @@ public final class WaitOptions {
                             .with("reason", result.failure().get()));
         }
         result.delivery().map(DeliveryWait::describe).orElse(List.of()).forEach(lines);
+        if (!wait.isForAll()) {
+            result.delivery().stream()
+                    .flatMap(one -> one.grays().stream())
+                    .forEach(gray -> GrayDoubts.describe(gray).forEach(format::note));
+        }
         format.result(
                 json -> {
                     members.accept(json);

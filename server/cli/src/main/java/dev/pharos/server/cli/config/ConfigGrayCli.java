@@ -7,6 +7,7 @@ import dev.pharos.server.api.console.ConsoleConfigEndpoints.GrayVersion;
 import dev.pharos.server.cli.change.ConfigOptions;
 import dev.pharos.server.cli.change.ContentFile;
 import dev.pharos.server.cli.change.DeliveryWait;
+import dev.pharos.server.cli.change.GrayDoubts;
 import dev.pharos.server.cli.change.GrayOptions;
 import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.LineDiff;
@@ -147,6 +148,7 @@ final class ConfigGrayCli implements Callable<Integer> {
     private Optional<DeliveryWait> promote(OpsClient ops, Map<String, String> form)
             throws IOException {
         form.put("force", String.valueOf(isForced));
+        new GrayDoubts(command).print(options.key(), name()::equals);
         ops.change("POST", GRAY + "/promote", form, words());
         command.line(
                 new Phrase("published the gray release of {name} for all clients")
@@ -158,9 +160,9 @@ final class ConfigGrayCli implements Callable<Integer> {
     }
 
     private boolean exists(OpsClient ops) throws IOException {
-        String name = tag.map(one -> "tag_" + one).orElse("beta");
+
         return ops.grayVersions(options.key()).stream()
-                .anyMatch(one -> one.selection().name().equals(name));
+                .anyMatch(one -> one.selection().name().equals(name()));
     }
 
     private void stop(OpsClient ops, Map<String, String> form) throws IOException {
@@ -233,6 +235,7 @@ final class ConfigGrayCli implements Callable<Integer> {
                             .with("time", Words.time(one.modifyTime())));
             LineDiff.between(published, one.content()).forEach(command::line);
         }
+        new GrayDoubts(command).print(options.key(), _ -> true);
         printNext(ops.needsApproval(options.key().namespace()));
         return 0;
     }
@@ -252,6 +255,10 @@ final class ConfigGrayCli implements Callable<Integer> {
 
     private boolean hasFile() {
         return !file.toString().isEmpty();
+    }
+
+    private String name() {
+        return tag.map(one -> "tag_" + one).orElse("beta");
     }
 
     private String words() {

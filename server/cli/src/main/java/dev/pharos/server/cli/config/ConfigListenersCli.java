@@ -5,6 +5,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.console.ConsoleConfigEndpoints.GrayVersion;
 import dev.pharos.server.cli.change.ConfigOptions;
 import dev.pharos.server.cli.change.DeliveryWait;
+import dev.pharos.server.cli.change.GrayDoubts;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
@@ -61,6 +62,7 @@ final class ConfigListenersCli implements Callable<Integer> {
                     .print();
         }
         DeliveryWait.describe(delivery).forEach(command::line);
+        delivery.grays().forEach(gray -> GrayDoubts.describe(gray).forEach(command::note));
         command.result(json -> json.members(delivery).message("clients", listeners));
         return md5.isPresent() && delivery.isComplete() ? 0 : ExitCodes.NEGATIVE;
     }

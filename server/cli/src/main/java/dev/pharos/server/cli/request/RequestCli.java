@@ -7,6 +7,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.review.Edit;
 import dev.pharos.server.api.review.RequestDetail;
 import dev.pharos.server.api.review.RequestSummary;
+import dev.pharos.server.cli.change.GrayDoubts;
 import dev.pharos.server.cli.change.GrayOptions;
 import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.RequestText;
@@ -120,6 +121,7 @@ public final class RequestCli {
                             .with("command", command.suggest("request list --all")));
         }
         new RequestText(command, found.get().summary()).printDetail(found.get());
+        new GrayDoubts(command).print(found.get().summary());
         command.result(json -> json.members(found.get()));
         return 0;
     }
@@ -332,6 +334,7 @@ public final class RequestCli {
                     Optional<Integer> revision,
             @Parameters(paramLabel = "ID", description = ID) long id)
             throws IOException {
+        new GrayDoubts(command).print(id);
         RequestSummary request = command.ops().step("POST", "publish", id, seen(revision));
         new RequestText(command, request).printPublished();
         return waiting.finish(command, request, json -> json.members(request));

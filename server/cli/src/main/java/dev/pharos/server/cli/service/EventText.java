@@ -1,6 +1,8 @@
 package dev.pharos.server.cli.service;
 
 import dev.pharos.core.model.BuiltInUsers;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.UnconfirmedInstance;
 import dev.pharos.server.api.json.JsonObject;
@@ -37,7 +39,21 @@ final class EventText {
         return event.object("reason")
                 .map(reason -> describe(reason).withEnglish(reason.text("message", "")))
                 .orElse(Phrase.EMPTY)
-                .map(Words::withLocalTimes);
+                .map(Words::withLocalTimes)
+                .plus(event.object("change").map(EventText::change).orElse(Phrase.EMPTY));
+    }
+
+    private static Phrase change(JsonObject change) {
+        ConfigKey key =
+                new ConfigKey(
+                        Namespace.of(change.text("namespaceId", "")),
+                        change.text("groupName", ""),
+                        change.text("dataId", ""));
+        return new Phrase(
+                        "; a client at this address received a change of {name} and"
+                                + " disconnected {seconds} s later")
+                .with("name", key)
+                .with("seconds", change.number("afterMillis", 0) / 1_000);
     }
 
     private static Phrase describe(JsonObject reason) {

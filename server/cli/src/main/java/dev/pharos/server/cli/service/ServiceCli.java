@@ -266,6 +266,17 @@ public final class ServiceCli {
                                     + " while they run"));
         }
         warnOfSilent(command, silent);
+        List<String> unknown =
+                history.texts("nodesWithoutChanges").stream()
+                        .filter(node -> !silent.contains(node))
+                        .toList();
+        if (!unknown.isEmpty()) {
+            command.note(
+                    new Phrase(
+                                    "pharos: these nodes have not said which changes"
+                                            + " their clients received: {nodes}")
+                            .with("nodes", Phrase.list(unknown)));
+        }
     }
 
     /** The options that select the events for {@code history}. */

@@ -3,7 +3,9 @@ package dev.pharos.server.cluster.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.HealthCheckState;
 import dev.pharos.core.naming.Instance;
@@ -19,6 +21,7 @@ import dev.pharos.server.cluster.report.NodeTrouble;
 import dev.pharos.server.fixtures.Parser;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.client.Stay;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.cluster.SeedNodes;
@@ -86,6 +89,7 @@ public final class ClusterParsers {
                         .refusingWith(CodecException.class)
                         .refusingWith(FaultException.class),
                 queries(),
+                stays(),
                 records(),
                 Parser.ofChecksummedFile("cluster-state", file, ClusterStateFile::open));
     }
@@ -116,6 +120,31 @@ public final class ClusterParsers {
                     out.text("AWAY");
                 });
         return CodecParsers.ofFields("client-query", readers, samples);
+    }
+
+    private static Parser stays() {
+        ConfigKey key = new ConfigKey(Namespace.PUBLIC, "g", "a");
+        var stay =
+                new Stay(
+                        key,
+                        new Stay.Client("127.0.0.1", "shop"),
+                        "grpc 127.0.0.1",
+                        new Stay.Content("md5", "beta", 1),
+                        Stay.Start.CHANGED,
+                        2,
+                        Stay.End.LEFT,
+                        3);
+        var filter = new Stay.Filter(List.of(key), List.of("127.0.0.1"));
+        var report = new Stay.Report(5, 4, List.of(stay), List.of(stay.route()));
+        var query = PeerStays.STAYS;
+        assertThat(query.answer().read(new ByteReader(query.answer().encode(report))))
+                .isEqualTo(report);
+        return CodecParsers.ofFields(
+                "stays",
+                List.of(query.question()::read, query.answer()::read),
+                List.of(
+                        out -> query.question().write(out, filter),
+                        out -> query.answer().write(out, report)));
     }
 
     private static Parser records() {

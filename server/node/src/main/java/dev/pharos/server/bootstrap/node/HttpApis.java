@@ -176,7 +176,7 @@ public final class HttpApis {
         ofClients.addAll(naming(clients, udp));
         ofClients.addAll(configs(clients, bodies, transfers));
         ofClients.addAll(
-                services.reviews().operations(services.configs(), clients, transfers, bodies));
+                services.reviews().operations(console.effects, clients, transfers, bodies));
         ofClients.addAll(
                 Operation.of(
                         "MCP servers",

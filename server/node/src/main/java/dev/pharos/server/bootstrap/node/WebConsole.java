@@ -24,6 +24,7 @@ import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.cluster.query.ClusterClients;
 import dev.pharos.server.cluster.query.PeerInstanceRecords;
+import dev.pharos.server.cluster.query.PeerStays;
 import dev.pharos.server.cluster.query.PeerUnconfirmed;
 import dev.pharos.server.diagnosis.ClusterDiagnosis;
 import dev.pharos.server.healthcheck.SocketProber;
@@ -33,6 +34,7 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.NacosRulesCheck;
 import dev.pharos.server.service.NamespaceNameCheck;
 import dev.pharos.server.service.ReadableCounts;
+import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigVersionService;
 import dev.pharos.server.service.config.search.ConfigCompareService;
 import dev.pharos.server.service.config.search.ConfigListService;
@@ -43,12 +45,15 @@ import dev.pharos.server.service.naming.NodeAddresses;
 import dev.pharos.server.service.naming.ServiceHistoryService;
 import dev.pharos.server.service.naming.UnconfirmedCheck;
 import dev.pharos.server.service.naming.UnconfirmedService;
+import dev.pharos.server.service.review.EffectService;
+import dev.pharos.server.service.review.LostReceiversCheck;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.client.ClientDirectory.NodeResources;
+import dev.pharos.server.spi.client.Stay;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.MemberHealth;
@@ -64,6 +69,8 @@ import dev.pharos.server.state.NamingStateMachine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -74,6 +81,7 @@ final class WebConsole {
 
     final DataAge dataAge;
     final ChangeStreams changes;
+    final EffectService effects;
     private final NodeCore node;
     private final NodeAddresses addresses;
     private final ServiceHistoryService history;
@@ -127,6 +135,7 @@ final class WebConsole {
         history =
                 new ServiceHistoryService(
                         node.services().accounts().access(), node.view(), addresses, here, peers);
+        effects = effects(node);
         dataAge =
                 new DataAge(
                         node.log().member().health().map(MemberHealth::freshness),
@@ -152,6 +161,24 @@ final class WebConsole {
                                 node.state().of(ReviewState.SUBJECT)::view,
                                 "cluster",
                                 this::clusterState));
+    }
+
+    private static EffectService effects(NodeCore node) {
+        ConfigService configs = node.services().configs();
+        Function<Stay.Filter, CompletionStage<Stay.Report>> here =
+                filter ->
+                        CompletableFuture.supplyAsync(
+                                () -> configs.stays().report(filter), node.runtime().tasks());
+        Optional<Stay.Peers> peers =
+                node.cluster().map(cluster -> PeerStays.open(cluster.network(), here));
+        return new EffectService(
+                node.runtime(),
+                configs,
+                node.view()::now,
+                (id, filter) ->
+                        peers.isEmpty() || id.equals(node.view().now().self())
+                                ? here.apply(filter)
+                                : peers.get().ask(id, filter));
     }
 
     /** Starts the periodic measurements and checks. */
@@ -181,6 +208,7 @@ final class WebConsole {
                         node.state().naming().unconfirmed(),
                         SettingKeys.UNCONFIRMED_MAX.name());
         node.onClose(unconfirmed.start(node.findings())::close);
+        node.onClose(new LostReceiversCheck(effects, node.findings()).start()::close);
     }
 
     /** Creates the directory of all nodes' clients from the connections of this node. */
@@ -223,7 +251,7 @@ final class WebConsole {
                         checks,
                         history,
                         unconfirmedService()),
-                new ServiceHistoryEndpoints(history, services.catalog()),
+                new ServiceHistoryEndpoints(history, services.catalog(), effects::at),
                 new UnconfirmedEndpoints(unconfirmedService()),
                 new ConsoleConfigEndpoints(
                         services.configs(),

@@ -19,6 +19,7 @@ import dev.pharos.server.service.config.edit.ApprovedChanges;
 import dev.pharos.server.service.config.namespace.NamespaceService;
 import dev.pharos.server.service.review.ChangePlanner;
 import dev.pharos.server.service.review.DeliveryService;
+import dev.pharos.server.service.review.EffectService;
 import dev.pharos.server.service.review.GrayService;
 import dev.pharos.server.service.review.LeftoverGrays;
 import dev.pharos.server.service.review.NamespaceGuard;
@@ -112,7 +113,7 @@ public record ReviewServices(
     }
 
     public List<Operation> operations(
-            ConfigService configs,
+            EffectService effects,
             ClientDirectory clients,
             ConfigTransfers transfers,
             ConfigBodies bodies) {
@@ -122,6 +123,7 @@ public record ReviewServices(
                 new RollbackEndpoints(rollbacks, bodies),
                 new ProtectionEndpoints(protections),
                 new GrayEndpoints(grays),
-                new DeliveryEndpoints(new DeliveryService(configs, clients), requests));
+                new DeliveryEndpoints(
+                        new DeliveryService(effects.configs(), clients, effects), requests));
     }
 }

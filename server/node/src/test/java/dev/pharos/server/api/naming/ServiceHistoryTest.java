@@ -44,6 +44,7 @@ import dev.pharos.server.service.naming.NodeAddresses;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.ServiceHistoryService;
 import dev.pharos.server.service.naming.UnconfirmedService;
+import dev.pharos.server.service.review.EffectService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.log.CommitHandler;
 import dev.pharos.server.spi.log.StateMemoryLimits;
@@ -562,7 +563,12 @@ final class ServiceHistoryTest {
     private JsonObject get(String path) {
         HttpCall call = HttpCall.of("GET", "/nacos/v3/admin/ns/" + path, Map.of(), new byte[0]);
         byte[] body =
-                EndpointCalls.serve(new ServiceHistoryEndpoints(histories, a.catalog), call)
+                EndpointCalls.serve(
+                                new ServiceHistoryEndpoints(
+                                        histories,
+                                        a.catalog,
+                                        (_, _) -> new EffectService.Suspects(List.of(), List.of())),
+                                call)
                         .join()
                         .body();
         return Json.parse(new String(body, UTF_8)).object("data").orElseThrow();

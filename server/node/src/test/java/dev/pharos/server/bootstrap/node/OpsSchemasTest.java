@@ -222,6 +222,25 @@ final class OpsSchemasTest {
         call("PUT /config/gray", CONFIG + "&percent=10&content=a:+4");
         prepare("/v1/cs/configs", "group=G&dataId=app.yaml&tag=blue&content=a:+5");
         call("GET /config/gray", CONFIG);
+        try (RpcProbe client = RpcProbe.to(node.assembly().grpcPort())) {
+            call("PUT /config/gray", CONFIG + "&percent=100");
+            client.setUp("{}");
+            client.ask("ConfigQueryRequest", "{\"group\": \"G\", \"dataId\": \"app.yaml\"}");
+        }
+        await().untilAsserted(
+                        () ->
+                                assertThat(
+                                                call("GET /config/effect", CONFIG)
+                                                        .object("data")
+                                                        .orElseThrow()
+                                                        .objects("versions"))
+                                        .anyMatch(
+                                                one ->
+                                                        one.object("effect")
+                                                                        .orElseThrow()
+                                                                        .number("missing", 0)
+                                                                > 0));
+        call("GET /config/delivery", CONFIG);
         call("GET /config/grays", "");
         call("POST /config/gray/promote", CONFIG);
         call("DELETE /config/gray", CONFIG + "&name=tag_blue");

@@ -21,6 +21,7 @@ import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.InternalConfigs;
+import dev.pharos.server.service.config.stay.StayLog;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.StageFailures;
@@ -55,6 +56,7 @@ public final class ConfigService {
     private final ConfigListenService listeners;
     private final ConfigHistoryService history;
     private final SearchCache searches;
+    private final StayLog stays;
 
     public ConfigService(ConfigEditor editor, PushDispatcher dispatcher, Holds holds) {
 
@@ -65,6 +67,7 @@ public final class ConfigService {
         this.listeners = new ConfigListenService(log, stateMachine, dispatcher, holds);
         this.history = new ConfigHistoryService(editor.runtime(), log, stateMachine);
         this.searches = new SearchCache(stateMachine);
+        this.stays = new StayLog(editor.runtime(), stateMachine, this::mayRead);
     }
 
     /** Returns the maximum size of a content, in bytes of UTF-8. */
@@ -78,6 +81,10 @@ public final class ConfigService {
 
     public ConfigHistoryService history() {
         return history;
+    }
+
+    public StayLog stays() {
+        return stays;
     }
 
     public ConfigEditor editor() {

@@ -18,6 +18,7 @@ import dev.pharos.server.spi.client.ClientDirectory.Listener.Origin;
 import dev.pharos.server.spi.client.ClientDirectory.Listener.Presence;
 import dev.pharos.server.spi.client.ClientDirectory.Listeners;
 import dev.pharos.server.spi.client.EncodedValue;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +35,8 @@ import java.util.Set;
  * <p>Errors are reported as in {@link ConfigService}. The class is thread-safe, and blocks the
  * caller.
  */
-public record DeliveryService(ConfigService configs, ClientDirectory clients) {
+public record DeliveryService(
+        ConfigService configs, ClientDirectory clients, EffectService effects) {
 
     private static final int NAMED_MAX = 100;
 
@@ -49,6 +51,7 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
      * @param lagging the first 100 listeners with outdated content
      * @param silentNodes the addresses of the nodes that have not answered. Their listeners are not
      *     counted.
+     * @param grays the state of each gray release of these configurations
      */
     public record Delivery(
             int listeners,
@@ -56,10 +59,13 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
             int onGray,
             Integer heldByGray,
             List<LaggingListener> lagging,
-            List<String> silentNodes) {
+            List<String> silentNodes,
+            List<GrayState> grays) {
         public Delivery {
             // Pharos 0.3.0 does not send this number.
             heldByGray = Objects.requireNonNullElse(heldByGray, onGray);
+            // Pharos 0.6.0 does not send this list.
+            grays = Objects.requireNonNullElse(grays, List.of());
         }
 
         /** Returns the number of listeners that are not up to date. */
@@ -70,6 +76,25 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
         /** Returns whether all nodes have answered and all listeners are up to date. */
         public boolean isComplete() {
             return outdated() == 0 && silentNodes.isEmpty();
+        }
+    }
+
+    /**
+     * Tells whether the clients of a gray release are still there.
+     *
+     * @param grayName 'beta', or 'tag_TAG' for a gray release by tag
+     * @param listeners the number of listeners that have the gray content now
+     * @param silentNodes the nodes that have not said who has disconnected
+     */
+    public record GrayState(
+            @JsonUnwrapped ConfigName name,
+            String grayName,
+            int listeners,
+            EffectService.Effect effect,
+            List<String> silentNodes) {
+        /** Returns whether no client has the content, or whether a receiver is missing. */
+        public boolean isDoubtful() {
+            return listeners == 0 || effect.missing() > 0;
         }
     }
 
@@ -96,6 +121,7 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
         Set<String> all = new HashSet<>();
         Set<String> onGray = new HashSet<>();
         Set<String> heldByGray = new HashSet<>();
+        Map<List<Object>, Integer> byGray = new HashMap<>();
         Map<String, Listener> lagging = new LinkedHashMap<>();
         for (int node = 0; node < found.byNode().size(); node++) {
             Map<Origin, Integer> elsewhere = arrivals(found, node);
@@ -118,6 +144,8 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
                     lagging.putIfAbsent(id, one);
                 } else if (due.flatMap(ConfigView.SelectedVersion::gray).isPresent()) {
                     onGray.add(id);
+                    String name = due.get().gray().get().rule().name();
+                    byGray.merge(List.of(one.key(), name), 1, Integer::sum);
                     if (view.flatMap(ConfigView::formal)
                             .filter(formal -> formal.content().md5().equals(one.md5()))
                             .isEmpty()) {
@@ -138,7 +166,37 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
                         .limit(NAMED_MAX)
                         .map(LaggingListener::of)
                         .toList(),
-                found.silent().stream().map(NodeAddress::toString).toList());
+                found.silent().stream().map(NodeAddress::toString).toList(),
+                grays(caller, keys, byGray));
+    }
+
+    /** Describes the gray releases, given the number of listeners for each key and gray name. */
+    private List<GrayState> grays(
+            Caller caller, List<ConfigKey> keys, Map<List<Object>, Integer> listeners) {
+        List<ConfigView> views =
+                keys.stream()
+                        .flatMap(key -> configs.find(caller, key).stream())
+                        .map(EncodedValue::value)
+                        .filter(view -> !view.grays().isEmpty())
+                        .toList();
+        if (views.isEmpty()) {
+            return List.of();
+        }
+        EffectService.Survey survey = effects.survey(views.stream().map(ConfigView::key).toList());
+        List<GrayState> states = new ArrayList<>();
+        for (ConfigView view : views) {
+            for (GrayRelease gray : view.grays()) {
+                String name = gray.rule().name();
+                states.add(
+                        new GrayState(
+                                ConfigName.of(view.key()),
+                                name,
+                                listeners.getOrDefault(List.of(view.key(), name), 0),
+                                survey.of(view.key(), gray),
+                                survey.silentNodes()));
+            }
+        }
+        return states;
     }
 
     /**

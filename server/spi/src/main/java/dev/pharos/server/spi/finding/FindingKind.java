@@ -715,6 +715,31 @@ public enum FindingKind {
                     + "Configurations in this state: {count}",
             "stop the gray release with `pharos config gray {arguments} --stop`.\n"
                     + "`pharos config list` shows all gray releases of a namespace"),
+    RECEIVERS_LOST(
+            BROKEN,
+            CLUSTER,
+            "{lost} of {all} clients disappeared soon after they received a change of"
+                    + " {name}, so the change may have broken them.\n"
+                    + "For example, {address} disconnected {seconds} s after it received the"
+                    + " change. Configurations in this state: {count}",
+            "check the logs of these applications. If the change is the cause, preview"
+                    + " the rollback with `pharos config rollback {arguments}`, and then add"
+                    + " --apply.\n"
+                    + "In a protected namespace, add --request NOTE instead. Pharos never rolls"
+                    + " back by itself. This finding disappears when the clients are back, or"
+                    + " after 30 minutes"),
+    GRAY_RECEIVERS_LOST(
+            "receivers-lost",
+            BROKEN,
+            CLUSTER,
+            "{lost} of {all} clients disappeared soon after they received the gray"
+                    + " release of {name}, so its content may have broken them.\n"
+                    + "For example, {address} disconnected {seconds} s after it received the"
+                    + " change. Configurations in this state: {count}",
+            "check the logs of these applications. If the gray release is the cause,"
+                    + " stop it with `pharos config gray {arguments} --stop`.\n"
+                    + "Pharos never stops a gray release by itself. This finding disappears when"
+                    + " the clients are back, or after 30 minutes"),
     PROTECTION_LOST(
             BROKEN,
             CLUSTER,

@@ -1,0 +1,93 @@
+package dev.pharos.server.spi.client;
+
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A time during which a client was at one node and had one content of a configuration.
+ *
+ * @param route the protocol and the address that the client's connection came from
+ * @param untilMillis when the stay has ended, or the time of the report if the stay is open
+ */
+public record Stay(
+        ConfigKey key,
+        Client client,
+        String route,
+        Content content,
+        Start start,
+        long fromMillis,
+        End end,
+        long untilMillis) {
+    /** The attributes of a client that stay the same when it reconnects. */
+    public record Client(String ip, String app) {}
+
+    /**
+     * The content that a client has.
+     *
+     * @param gray the name of the gray release, or an empty string for the main version
+     * @param publishedMillis the time of the publication in the store, or 0 if it is unknown
+     */
+    public record Content(String md5, String gray, long publishedMillis) {}
+
+    /** How a stay has begun. Nodes send each other these names, so do not rename them. */
+    public enum Start {
+        /** A listening client has received a new content. */
+        CHANGED,
+        /** A client has read the content as a starting application does. */
+        STARTED,
+        /** A client has reconnected with its content, or has gone back to an old content. */
+        CONTINUED
+    }
+
+    /** How a stay has ended. Nodes send each other these names, so do not rename them. */
+    public enum End {
+        OPEN,
+        /** The client has got another content, no longer listens, or was sent to another node. */
+        RELEASED,
+        LEFT,
+        /** The client has left, and was the only client of its route at this node. */
+        LEFT_ALONE,
+        /** The client has left together with all clients of a route that several clients used. */
+        LEFT_WITH_ROUTE
+    }
+
+    /** Selects the stays that have one of these configurations, or one of these IP addresses. */
+    public record Filter(List<ConfigKey> keys, List<String> ips) {}
+
+    /**
+     * The stays that one node knows. All times are on the monotonic clock of that node.
+     *
+     * @param sinceMillis the time before which the node may lack stays
+     * @param workingRoutes the proxies through which clients reach the node
+     */
+    public record Report(
+            long nowMillis, long sinceMillis, List<Stay> stays, List<String> workingRoutes) {}
+
+    /** Asks other nodes. The stage fails if the node is unreachable, or runs release 0.6.0. */
+    public interface Peers {
+        CompletionStage<Report> ask(NodeId node, Filter filter);
+    }
+
+    public boolean hasLeft() {
+        return end != End.OPEN && end != End.RELEASED;
+    }
+
+    public Duration length() {
+        return Duration.ofMillis(untilMillis - fromMillis);
+    }
+
+    /** Returns this stay on a clock that is ahead by the given time. */
+    public Stay shifted(long millis) {
+        return new Stay(
+                key, client, route, content, start, fromMillis + millis, end, untilMillis + millis);
+    }
+
+    /** Returns this stay, extended by the stay that followed a reconnect. */
+    public Stay continuedBy(Stay next) {
+        return new Stay(
+                key, client, next.route, content, start, fromMillis, next.end, next.untilMillis);
+    }
+}
