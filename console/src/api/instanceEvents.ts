@@ -1,6 +1,6 @@
 import { call } from './http';
 import type { Query, Schema } from './requests';
-import type { Page } from './types';
+import type { ConfigKey, Page } from './types';
 
 /** Result of one health check. */
 export interface CheckResult {
@@ -41,8 +41,11 @@ export interface InstanceEvent {
   /** The node that knows most about the reason. */
   node: string;
   reason: EventReason;
+  /** The change that a client at this address received shortly before it disconnected. */
+  change?: ConfigKey & { receivedAt: number; afterMillis: number };
 }
 
 export const listEvents = (
   query: Query<'GET', '/v3/console/ns/service/history'>,
-): Promise<Page<InstanceEvent> & { silentNodes: string[] }> => call('GET', '/v3/console/ns/service/history', { query });
+): Promise<Page<InstanceEvent> & { silentNodes: string[]; nodesWithoutChanges?: string[] }> =>
+  call('GET', '/v3/console/ns/service/history', { query });

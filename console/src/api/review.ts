@@ -115,7 +115,16 @@ export const unprotect = (namespaceId: string): Promise<boolean> =>
   call('DELETE', PROTECTION, { query: { namespaceId } });
 
 /** A node of release 0.3.0 does not send `heldByGray`. */
-export type Delivery = Omit<Schema<'Delivery'>, 'heldByGray'> & Partial<Schema<'Delivery'>>;
+export type Delivery = Omit<Schema<'Delivery'>, 'heldByGray' | 'grays'> & Partial<Schema<'Delivery'>>;
+
+export type GrayState = Schema<'GrayState'>;
+
+export type Effect = Schema<'Effect'>;
+
+export type Effects = Schema<'Effects'>;
+
+export const readEffects = (place: ConfigKey): Promise<Effects> =>
+  call('GET', '/v3/console/ops/config/effect', { query: place });
 
 /** Takes a configuration, or the id of a request. */
 export const readDelivery = (subject: ConfigKey | number): Promise<Delivery> =>

@@ -3,6 +3,7 @@ import { Alert, Tag } from 'antd';
 import { readDelivery, type Delivery as Counts } from '../api/review';
 import type { ConfigKey } from '../api/types';
 import { useTranslation } from '../i18n';
+import { BY_ADDRESS, GrayDoubts, isDoubtful } from './Departures';
 import { explain } from './Failure';
 import { plain } from './text';
 
@@ -17,15 +18,20 @@ interface Props {
   isGray: boolean;
 }
 
-/** Follows a publication: counts the listeners that have it, and names the others. */
-export function Delivery({ subject, isGray }: Props) {
-  const { t } = useTranslation();
-  const { data, error } = useQuery({
+/** Keeps asking who has the contents of a configuration, or of the request with this id. */
+export function useDelivery(subject: ConfigKey | number) {
+  return useQuery({
     queryKey: ['configs', 'delivery', subject],
     queryFn: () => readDelivery(subject),
     gcTime: 0,
     refetchInterval: ({ state }) => (state.data?.lagging.length ? LAGGING_POLL_MILLIS : POLL_MILLIS),
   });
+}
+
+/** Follows a publication: counts the listeners that have it, and names the others. */
+export function Delivery({ subject, isGray }: Props) {
+  const { t } = useTranslation();
+  const { data, error } = useDelivery(subject);
   const look = { showIcon: true, role: 'status', className: 'delivery gap-below' };
   if (error) {
     const title = t('The listeners cannot be counted now.');
@@ -48,17 +54,27 @@ export function Delivery({ subject, isGray }: Props) {
           { count, all, onGray },
         )
       : t('{count} of {all} {all:listener|listeners} {count:has|have} it', { count, all });
+  const isRequest = typeof subject === 'number';
+  const doubts = (isGray ? (data.grays ?? []) : []).filter(
+    (one) => isDoubtful(one) && (!isRequest || one.grayName === BY_ADDRESS),
+  );
+  const isFine = isComplete && doubts.length === 0;
   return (
     <Alert
       {...look}
-      type={isComplete && held === 0 ? (all === 0 ? 'info' : 'success') : 'warning'}
+      type={isFine && held === 0 ? (all === 0 ? 'info' : 'success') : 'warning'}
       title={all === 0 && isComplete ? t('No client listens now.') : held > 0 ? heldBack : counted}
       action={
-        typeof subject === 'number' &&
-        !isGray &&
-        all > 0 && <span className="wide-only">{t('Counted by what is published now')}</span>
+        isRequest && !isGray && all > 0 && <span className="wide-only">{t('Counted by what is published now')}</span>
       }
-      description={!isComplete && <Laggards counts={data} namesConfigs={typeof subject === 'number'} />}
+      description={
+        !isFine && (
+          <>
+            <GrayDoubts grays={doubts} namesConfigs={isRequest} />
+            <Laggards counts={data} namesConfigs={isRequest} />
+          </>
+        )
+      }
     />
   );
 }

@@ -2,17 +2,21 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Button, Tag } from 'antd';
 import { useState } from 'react';
 import { listVersions } from '../../api/configs';
+import { readEffects } from '../../api/review';
 import type { ConfigDetail, ConfigKey, GrayRelease, Version } from '../../api/types';
 import { useSession } from '../../app/session';
 import { DataTable } from '../../components/DataTable';
+import { UnseenNodes } from '../../components/Departures';
 import { Failure } from '../../components/Failure';
 import { authorOf, plain } from '../../components/text';
 import { clock } from '../../components/time';
 import { Time } from '../../components/Time';
 import { useTranslation, type Text } from '../../i18n';
+import { effectsOf } from './effects';
 import { keyOf } from './stories';
 import { useStories } from './useStories';
 import { VersionDialog } from './VersionDialog';
+import { VersionEffect } from './VersionEffect';
 import { VersionStory } from './VersionStory';
 
 const OPERATIONS: Record<Version['operation'], { text: Text; color: string }> = {
@@ -20,6 +24,9 @@ const OPERATIONS: Record<Version['operation'], { text: Text; color: string }> = 
   UPDATE: { text: 'Changed', color: 'blue' },
   DELETE: { text: 'Deleted', color: 'red' },
 };
+
+/** No event tells that a client has disconnected. */
+const EFFECTS_POLL_MILLIS = 4_000;
 
 interface Props {
   place: ConfigKey;
@@ -39,6 +46,12 @@ export function HistoryTab({ place, current, grays }: Props) {
     placeholderData: keepPreviousData,
   });
   const stories = useStories(place, history.data?.pageItems ?? []);
+  const effects = useQuery({
+    queryKey: ['configs', 'effects', place],
+    queryFn: () => readEffects(place),
+    refetchInterval: EFFECTS_POLL_MILLIS,
+  });
+  const byVersion = effectsOf(history.data?.pageItems ?? [], effects.data?.versions ?? []);
   const hasRequests = [...(stories.data?.values() ?? [])].some((one) => one.requests.length > 0);
   // A row has the current content until another one is published, and then gets its number.
   const isShown = (one: Version) =>
@@ -87,6 +100,11 @@ export function HistoryTab({ place, current, grays }: Props) {
             title: t('Origin of the version'),
             render: (_, one) => <VersionStory story={stories.data?.get(keyOf(one))} />,
           },
+          {
+            title: t('Effect on clients'),
+            hidden: byVersion.size === 0,
+            render: (_, one) => <VersionEffect effect={byVersion.get(one)} />,
+          },
           { title: t('By'), responsive: ['sm'], render: (_, one) => authorOf(one, t) },
           {
             key: 'open',
@@ -102,6 +120,16 @@ export function HistoryTab({ place, current, grays }: Props) {
       {hasRequests && (
         <p className="muted">{t('Change requests are matched to versions by publisher, time and content.')}</p>
       )}
+      {effects.data && byVersion.size > 0 && (
+        <p className="muted">
+          {t(
+            'Pharos knows which clients have disconnected since {time}. It cannot see whether an application has applied a content.',
+            { time: clock(effects.data.since) },
+          )}
+        </p>
+      )}
+      <UnseenNodes nodes={effects.data?.silentNodes ?? []} />
+      {effects.error && <p className="muted">{t('The effect on clients cannot be shown now.')}</p>}
       {stories.error && <Failure error={stories.error} retry={() => void stories.refetch()} />}
       {version && (
         <VersionDialog place={place} current={current} grays={grays} version={version} onClose={() => setShown(null)} />

@@ -5,6 +5,7 @@ import type { ConfigDetail, ConfigKey, GrayRelease } from '../../api/types';
 import { Dialog } from '../../components/Dialog';
 import { InNamespace } from '../../components/NamespaceTag';
 import { useAction } from '../../components/useAction';
+import { useGrayConsent } from '../../components/useGrayConsent';
 import { useTranslation } from '../../i18n';
 import { RequestChoice } from '../requests/RequestChoice';
 import { useProposal } from '../requests/useProposal';
@@ -27,6 +28,7 @@ export function PromoteDialog({ place, current, release: latest, onClose }: Prop
   const run = useAction();
   const [, follow] = useFollow();
   const proposal = useProposal(place.namespaceId, [place]);
+  const consent = useGrayConsent(place, release.name);
   const [isBusy, setBusy] = useState(false);
   // Only the server knows when a gray release began that was widened since.
   const [isWarned, setWarned] = useState(false);
@@ -64,7 +66,11 @@ export function PromoteDialog({ place, current, release: latest, onClose }: Prop
       width={1000}
       title={<InNamespace>{t('Publish this content to all clients?')}</InNamespace>}
       okText={t(proposal.button ?? 'Publish to all')}
-      okButtonProps={{ danger: undoes, loading: isBusy || proposal.isBusy }}
+      okButtonProps={{
+        danger: undoes || consent.hasDoubts,
+        disabled: consent.isBlocked,
+        loading: isBusy || proposal.isBusy,
+      }}
       onOk={send}
       onCancel={onClose}
     >
@@ -73,6 +79,7 @@ export function PromoteDialog({ place, current, release: latest, onClose }: Prop
           ? t('It replaces the content of all others, and this gray release ends.')
           : t('It replaces the content of all others. The gray release for the tag stays.')}
       </p>
+      {consent.question}
       <GrayDifferences names={place} current={current} release={release} undoes={undoes} />
       <AppsAffectedByChange place={place} />
       <RequestChoice proposal={proposal} now="Publish now" />

@@ -17,11 +17,12 @@ import { requestPath } from '../../components/paths';
 import { useConfirm } from '../../components/useConfirm';
 import { useTranslation } from '../../i18n';
 import { AffectedList, effectOf } from './AffectedList';
+import { PublishAllDialog } from './PublishAllDialog';
 import { hasNewContent, ReleaseDialog } from './ReleaseDialog';
 import { RevisionWarning } from './RevisionWarning';
 import { TextDialog } from './TextDialog';
 
-type Kind = 'approve' | 'reject' | 'note' | 'gray';
+type Kind = 'approve' | 'reject' | 'note' | 'gray' | 'all';
 
 const affected = (changes: Change[]) => changes.map((one) => ({ ...one, effect: effectOf(one) }));
 
@@ -46,16 +47,17 @@ export function RequestActions({ request }: { request: ChangeRequest }) {
   const isOutdated = changes.some((one) => one.outdated);
   const grayEnds = gray !== undefined && <p>{t('Its gray release ends.')}</p>;
 
+  const publication = (shown: ChangeRequest) => (
+    <>
+      <p>{t('All of it is published, or nothing. It can be rolled back as a whole.')}</p>
+      <AffectedList configs={affected(shown.changes)} />
+      {grayEnds}
+    </>
+  );
   const askPublish = () =>
     confirm({
       title: t('Publish request #{id} to all clients?', { id }),
-      effect: (
-        <>
-          <p>{t('All of it is published, or nothing. It can be rolled back as a whole.')}</p>
-          <AffectedList configs={affected(changes)} />
-          {grayEnds}
-        </>
-      ),
+      effect: publication(request),
       button: 'Publish',
       isDangerous: false,
       done: 'Published',
@@ -115,7 +117,7 @@ export function RequestActions({ request }: { request: ChangeRequest }) {
         </Button>
       )}
       {may('PUBLISH') && (
-        <Button type="primary" disabled={isOutdated} onClick={askPublish}>
+        <Button type="primary" disabled={isOutdated} onClick={gray === undefined ? askPublish : opens('all')}>
           {gray === undefined ? t('Publish …') : t('Publish to all')}
         </Button>
       )}
@@ -125,6 +127,11 @@ export function RequestActions({ request }: { request: ChangeRequest }) {
         </Button>
       )}
       {dialog?.kind === 'gray' && <ReleaseDialog request={dialog.shown} onClose={close} />}
+      {dialog?.kind === 'all' && (
+        <PublishAllDialog request={dialog.shown} onClose={close}>
+          {publication(dialog.shown)}
+        </PublishAllDialog>
+      )}
       {dialog?.kind === 'approve' && (
         <TextDialog
           draft={`approve ${id}`}

@@ -1,11 +1,14 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Alert, Badge, Select, type BadgeProps } from 'antd';
+import { Link } from 'react-router';
 import { listEvents, type EventReason, type InstanceEvent } from '../../api/instanceEvents';
 import type { ServiceKey } from '../../api/types';
 import { DataTable } from '../../components/DataTable';
+import { UnseenNodes } from '../../components/Departures';
+import { configPath } from '../../components/paths';
 import { SearchField } from '../../components/SearchField';
 import { plain } from '../../components/text';
-import { clock } from '../../components/time';
+import { clock, span } from '../../components/time';
 import { useUrlState } from '../../components/useUrlState';
 import { useTranslation, type Text } from '../../i18n';
 import { reasonInWords } from './reasons';
@@ -98,7 +101,12 @@ export function EventsTab({ place }: { place: ServiceKey }) {
           {
             title: t('Reason'),
             className: 'breaking',
-            render: (_, one) => <Reason reason={one.reason} />,
+            render: (_, one) => (
+              <>
+                <Reason reason={one.reason} />
+                {one.change && <Change change={one.change} />}
+              </>
+            ),
           },
           {
             title: t('Node'),
@@ -108,7 +116,20 @@ export function EventsTab({ place }: { place: ServiceKey }) {
           },
         ]}
       />
+      <UnseenNodes nodes={(events.data?.nodesWithoutChanges ?? []).filter((node) => !silent.includes(node))} />
     </>
+  );
+}
+
+function Change({ change: { namespaceId, groupName, dataId, afterMillis } }: Required<Pick<InstanceEvent, 'change'>>) {
+  const { t } = useTranslation();
+  return (
+    <Link to={`${configPath({ namespaceId, groupName, dataId })}&tab=history`}>
+      {t('A client at this address received a change of {name} and disconnected {time} later.', {
+        name: plain(dataId),
+        time: span(afterMillis, t),
+      })}
+    </Link>
   );
 }
 

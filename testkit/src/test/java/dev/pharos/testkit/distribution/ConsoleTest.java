@@ -86,6 +86,12 @@ final class ConsoleTest {
 
     @Test
     @Tag("all")
+    void showsWhoDisappearedAfterAChange() throws Exception {
+        browseAtOneNode("console-effects", "effects");
+    }
+
+    @Test
+    @Tag("all")
     void managesSkillsAndHasNoDetours() throws Exception {
         browseAtOneNode("console-skills", "skills", "detours");
     }
