@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
@@ -42,6 +43,7 @@ public final class GrpcTestClient implements AutoCloseable {
     private final CompletableFuture<String> end = new CompletableFuture<>();
     private volatile boolean acknowledges = true;
     private volatile Map<String, String> headers = Map.of();
+    private volatile UnaryOperator<String> furtherFields = _ -> "";
 
     private GrpcTestClient(NettyChannelBuilder server, String ip) {
         this.ip = ip;
@@ -188,6 +190,18 @@ public final class GrpcTestClient implements AutoCloseable {
         acknowledges = wanted;
     }
 
+    /**
+     * Sets the function that takes a push, and returns fields for its response, each with a comma.
+     */
+    void respondsWith(UnaryOperator<String> fields) {
+        furtherFields = fields;
+    }
+
+    /** Sets the connection up again, with the name and version of another SDK. */
+    void actAs(String clientVersion) {
+        send("ConnectionSetupRequest", "{\"clientVersion\":\"" + clientVersion + "\"}");
+    }
+
     /** Sends this token with all further requests. */
     public void useToken(String token) {
         headers = Map.of("accessToken", token);
@@ -229,7 +243,8 @@ public final class GrpcTestClient implements AutoCloseable {
         if (acknowledges && type.find() && id.find()) {
             send(
                     type.group().replace("Request", "Response"),
-                    "{\"resultCode\":200,\"requestId\":\"" + id.group(1) + "\"}");
+                    "{%s\"resultCode\":200,\"requestId\":\"%s\"}"
+                            .formatted(furtherFields.apply(text), id.group(1)));
         }
     }
 

@@ -144,10 +144,10 @@ public final class Curl implements AutoCloseable {
      * Sends a publication once, and returns whether the node acknowledged it. The parameters are in
      * the body, so the content may be too long for a query.
      */
-    public boolean publishAsForm(String group, String dataId, String content) {
+    public boolean publishAsForm(String group, String dataId, String content, String... more) {
         String form = encode("group", group, "dataId", dataId, "content", content);
         HttpRequest.Builder request =
-                request("POST", CONFIGS)
+                request("POST", CONFIGS, more)
                         .header("Content-Type", "application/x-www-form-urlencoded")
                         .POST(BodyPublishers.ofString(form));
         return send(request).body().equals("true");

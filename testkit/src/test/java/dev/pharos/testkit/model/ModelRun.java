@@ -181,6 +181,10 @@ final class ModelRun {
                                 false,
                                 () -> new LinkSteps(api, other, model, choose).copy(node)),
                         new Step(6, false, () -> tokens.toggle(api, model, choose)),
+                        new Step(
+                                4,
+                                false,
+                                () -> new RecoverySteps(api, model, choose).recover(done.size())),
                         new Step(4, true, features::toggleSyntaxCheck)),
                 database.stream()
                         .map(one -> new DatabaseFaults(api, one, model, choose))

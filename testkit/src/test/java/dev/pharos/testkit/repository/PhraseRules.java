@@ -59,8 +59,9 @@ final class PhraseRules {
     private static final Pattern COMMAND =
             Pattern.compile(
                     "\\s*pharos[ :][-a-z ]*|(config|encryption|namespace|request|service|token) "
-                            + "((approve|create|find|gray|list|promote|publish|reject|revise"
-                            + "|remove-unconfirmed|rollback|show|status|stop|sync|withdraw)"
+                            + "((approve|create|find|gray|list|promote|publish|recover|reject"
+                            + "|remove-unconfirmed|revise|rollback|show|start|status|stop|sync"
+                            + "|withdraw)"
                             + "( (--\\S+|%s|[A-Z]+))*"
                             + " ?)?");
 

@@ -41,8 +41,8 @@ public final class ConfigOperatorEndpoints implements Endpoints {
         Endpoint.Start metrics =
                 get(
                         ADMIN,
-                        "Returns an empty result, because Pharos does not query the caches"
-                                + " of clients");
+                        "Returns an empty result. To read the caches of clients, use"
+                                + " pharos config recover");
         return List.of(
                 post(ADMIN, "Does nothing, because Pharos has no cache to refresh")
                         .at("/v1/cs/ops/localCache", "/v3/admin/cs/ops/localCache")

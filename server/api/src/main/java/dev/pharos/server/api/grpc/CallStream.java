@@ -190,6 +190,13 @@ final class CallStream {
         dispatched();
     }
 
+    /** Accepts messages of this size from now on. The memory for requests still limits them. */
+    void raiseMessageLimit(int maxBytes) {
+        if (reader != null) {
+            reader.raiseLimit(maxBytes);
+        }
+    }
+
     boolean isPushStream() {
         return isLasting;
     }

@@ -28,7 +28,7 @@ final class MessageReader {
         void require(long bytes) throws StatusException;
     }
 
-    private final int maxBytes;
+    private int maxBytes;
     private final boolean isGzip;
     private final Room room;
     private long prefix;
@@ -83,6 +83,10 @@ final class MessageReader {
         }
         begun.writeBytes(data, more);
         return begun.readableBytes() < length ? Optional.empty() : Optional.of(complete(begun));
+    }
+
+    void raiseLimit(int bytes) {
+        maxBytes = Math.max(maxBytes, bytes);
     }
 
     /** Returns the new size of a buffer, after it has been counted. */

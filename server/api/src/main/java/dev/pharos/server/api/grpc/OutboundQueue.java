@@ -315,6 +315,9 @@ final class OutboundQueue {
             // The push is not retried, because a retry with the same data would be too long again.
             return;
         }
+        if (push.hasLongResponse()) {
+            to.raiseMessageLimit(Math.clamp(2L * limits.clientsTakeBytes(), 0, Integer.MAX_VALUE));
+        }
         long due = connection.nanoTime() + limits.timeouts().ack().toNanos();
         unacked.putLast(requestId, new Unacked(push, due));
         watchAcks(limits.timeouts().ack().toNanos());
@@ -332,10 +335,13 @@ final class OutboundQueue {
      * Completes the push that the client has acknowledged. Late and repeated acknowledgements are
      * ignored.
      */
-    void handleAcknowledgement(ConnectionMessages.Ack ack) {
+    void handleAcknowledgement(ConnectionMessages.Ack ack, Payload response) {
         Unacked found = unacked.remove(ack.requestId());
         if (found == null) {
             return;
+        }
+        if (ack.positive()) {
+            found.push().responded(response);
         }
         complete(found.push(), ack.positive());
         push();

@@ -40,6 +40,14 @@ public interface PushRequest {
      */
     Payload payload(String requestId);
 
+    /** Returns whether the client's response may be twice as long as a message to a client. */
+    default boolean hasLongResponse() {
+        return false;
+    }
+
+    /** Called with the client's positive response, just before {@link #acknowledged}. */
+    default void responded(Payload response) {}
+
     /** Called when the client has acknowledged the push. */
     default void acknowledged() {}
 

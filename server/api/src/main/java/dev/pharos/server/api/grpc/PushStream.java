@@ -108,7 +108,9 @@ final class PushStream implements CallStream.Listener {
 
     private void acknowledge(Payload message) {
         try {
-            connection.outbound().handleAcknowledgement(ConnectionMessages.readAck(message));
+            connection
+                    .outbound()
+                    .handleAcknowledgement(ConnectionMessages.readAck(message), message);
         } catch (IOException _) {
             LoggedReason.BROKEN_ACK.warn(
                     connection, message + ": its body is not a valid JSON object");

@@ -23,6 +23,7 @@ import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.client.ChangeEvent;
+import dev.pharos.server.spi.client.ClientCache;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.server.spi.client.ServiceList;
@@ -66,6 +67,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private final RpcDispatcher.Services services;
     private final ListEncoder encoder;
     private final Visit visit;
+    private final ClientCache cache;
     private final Map<ConfigKey, ListenedConfig> listenedConfigs = new ConcurrentHashMap<>();
 
     /** The changed configurations that the client has been notified of but has not fetched yet. */
@@ -110,6 +112,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
                 services.configs()
                         .stays()
                         .open(subscriber(), connection.remote().getAddress().getHostAddress());
+        this.cache = new JavaClientCache(connection, services.runtime(), listenedConfigs);
     }
 
     /**
@@ -351,6 +354,11 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     public String md5(ConfigKey key) {
         ListenedConfig listening = listenedConfigs.get(key);
         return listening == null ? ConfigContent.NO_MD5 : listening.md5();
+    }
+
+    @Override
+    public Optional<ClientCache> cache() {
+        return Optional.of(cache).filter(_ -> connection.setup().isJavaSdk());
     }
 
     private String app() {

@@ -235,6 +235,18 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
         return node.data(envelope).as(RequestSummary.class);
     }
 
+    /** Works like {@link #change}, for a POST request with a JSON body. */
+    public JsonObject post(String path, Map<String, String> query, Record body, String check)
+            throws IOException {
+        return send(
+                "POST",
+                path,
+                query,
+                "application/json",
+                Messages.mapper().writeValueAsBytes(body),
+                check);
+    }
+
     /** Uploads a zip file, and returns the {@code data} object of the answer. */
     public JsonObject upload(String path, Map<String, String> query, byte[] zip)
             throws IOException {

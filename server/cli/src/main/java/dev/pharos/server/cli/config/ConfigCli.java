@@ -41,7 +41,8 @@ import picocli.CommandLine.Option;
             ConfigImportCli.class,
             ConfigPullCli.class,
             ConfigSyncCli.class,
-            ConfigRollbackCli.class
+            ConfigRollbackCli.class,
+            ConfigRecoverCli.class
         },
         footer = {
             "  pharos config put app.yaml app.yaml --group shop --type yaml",

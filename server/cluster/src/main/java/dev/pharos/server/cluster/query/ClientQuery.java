@@ -173,7 +173,7 @@ record ClientQuery<Q, A>(
         return programs.stream().map(Program::ip).distinct().toList();
     }
 
-    private static Subscriber subscriber(Fields<Subscriber> io) {
+    static Subscriber subscriber(Fields<Subscriber> io) {
         return new Subscriber(
                 io.text(Subscriber::id),
                 io.text(Subscriber::ip),

@@ -41,7 +41,11 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class OpsSchemasTest {
     /** The operations that this test never sees succeed. Give the reason for each entry. */
-    private static final Set<String> UNTESTED_OPERATIONS = Set.of();
+    private static final Set<String> UNTESTED_OPERATIONS =
+            Set.of(
+                    // This operation needs a client with a held content. ConfigRecoveryTest calls
+                    // it.
+                    "GET /config/recovery/content");
 
     /** The schemas that no response in this test contains. */
     private static final Set<String> UNTESTED_SCHEMAS =
@@ -56,6 +60,13 @@ final class OpsSchemasTest {
                     // and of the command line use them.
                     "Unconfirmed",
                     "UnconfirmedCount",
+                    // These schemas need clients with held contents. The tests of the console and
+                    // of
+                    // the command line use them.
+                    "HeldConfig",
+                    "CachedVersion",
+                    "CachedContent",
+                    "RecoveryRequest",
                     // A slow reader gets only the last event of an import.
                     "ImportProgress");
 
@@ -142,6 +153,7 @@ final class OpsSchemasTest {
             useGrayReleases();
             useArchives();
             useRequests();
+            useRecovery();
             useServices();
             useWebhooks();
             useLinks();
@@ -343,6 +355,16 @@ final class OpsSchemasTest {
 
         call("DELETE /instance/override", stored);
         call("DELETE /instance", stored);
+    }
+
+    private void useRecovery() throws Exception {
+        String configs = "{\"configs\": [{\"groupName\": \"G\", \"dataId\": \"a\"%s}]}";
+        call("GET /config/recovery", "");
+        callWithJson(
+                "POST /config/recovery",
+                "",
+                configs.formatted(", \"md5\": \"1\", \"storedMd5\": \"\""));
+        callWithJson("POST /config/recovery/discard", "", configs.formatted(""));
     }
 
     private void useWebhooks() throws Exception {

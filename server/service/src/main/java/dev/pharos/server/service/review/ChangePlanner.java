@@ -50,7 +50,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
      * The limit for the total size of all old and new versions in one change request. It is
      * slightly below the size limit of an entry in the replicated log.
      */
-    static final long BYTES_MAX = 12 << 20;
+    public static final long BYTES_MAX = 12 << 20;
 
     /**
      * The edits that a user proposes for a change request. A {@link ConfigEdit.Keep} edit removes

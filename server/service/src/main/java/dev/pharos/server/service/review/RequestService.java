@@ -158,6 +158,11 @@ public record RequestService(
         return Optional.of(create(known, create, start));
     }
 
+    /** Returns whether a request of the caller needs the approval of a second user. */
+    public boolean needsApproval(Caller caller, Namespace namespace) {
+        return !guard.needsNoApproval(guard.identify(caller), namespace);
+    }
+
     private ChangeRequest create(Caller caller, Create create, Start start) {
         if (start == Start.REVIEW) {
             return log.find(log.append(caller, create).request());

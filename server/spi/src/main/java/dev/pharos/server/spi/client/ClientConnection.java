@@ -41,6 +41,10 @@ public interface ClientConnection {
             return labels.getOrDefault("module", "naming").equals("naming");
         }
 
+        public boolean isJavaSdk() {
+            return clientVersion.startsWith("Nacos-Java-Client");
+        }
+
         public boolean isPythonSdk() {
             return clientVersion.startsWith("Nacos-Python-Client");
         }

@@ -1,6 +1,7 @@
 package dev.pharos.server.spi.client;
 
 import dev.pharos.core.model.ConfigKey;
+import java.util.Optional;
 
 /**
  * A channel for pushing changes to one client. It is a gRPC connection, a pending long poll or a
@@ -32,6 +33,11 @@ public interface PushChannel {
      */
     default boolean hasReturned(ConfigKey key) {
         return false;
+    }
+
+    /** Returns the client's cache, or empty if its SDK cannot return cached contents. */
+    default Optional<ClientCache> cache() {
+        return Optional.empty();
     }
 
     /**

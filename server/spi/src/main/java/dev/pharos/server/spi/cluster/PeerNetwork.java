@@ -34,6 +34,7 @@ public interface PeerNetwork {
         TRENDS(13),
         LOCKS(14),
         DATABASE_REVISION(15),
+        CLIENT_CACHES(16),
         STAYS(17),
         STORE_BEGINNING(19),
         /** The recovery of a cluster that has lost its majority. */
