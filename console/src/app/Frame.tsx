@@ -35,6 +35,7 @@ const ClusterPage = lazy(() => import('../pages/ClusterPage'));
 const NamespacesPage = lazy(() => import('../pages/NamespacesPage'));
 const WebhooksPage = lazy(() => import('../pages/WebhooksPage'));
 const LinksPage = lazy(() => import('../pages/LinksPage'));
+const RecoveryPage = lazy(() => import('../pages/RecoveryPage'));
 const LocksPage = lazy(() => import('../pages/LocksPage'));
 const EncryptionPage = lazy(() => import('../pages/EncryptionPage'));
 const AccessPage = lazy(() => import('../pages/AccessPage'));
@@ -129,6 +130,7 @@ export function Frame() {
               <Route path="/configs/edit" element={<ConfigPage />} />
               <Route path="/requests" element={<RequestsPage />} />
               <Route path="/requests/detail" element={<RequestPage />} />
+              <Route path="/recovery" element={<RecoveryPage />} />
               <Route path="/compare" element={<ComparePage />} />
               <Route path="/search" element={<SearchPage />} />
               <Route path="/services" element={<ServicesPage />} />

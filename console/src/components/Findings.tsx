@@ -4,10 +4,11 @@ import { Link } from 'react-router';
 import { listTroubledServices } from '../api/services';
 import type { ClusterStatus, Finding } from '../api/types';
 import { useFreshness } from '../app/freshness';
+import { useScope, useSession } from '../app/session';
 import { memberOf, useTranslation, type Language } from '../i18n';
 import { Age } from './Age';
 import { OpenAccess, useOpenAccess } from './OpenAccess';
-import { servicePath } from './paths';
+import { pathIn, servicePath } from './paths';
 import { RemoveUnconfirmed } from './RemoveUnconfirmed';
 import { plain } from './text';
 import { clock, withLocalTimes } from './time';
@@ -51,6 +52,8 @@ function groupsOf(findings: Finding[]) {
 function FindingAlert({ cause, consequences, status }: Group & { status: ClusterStatus }) {
   const { t, language } = useTranslation();
   const { place, summary, action, details } = textOf(cause, language);
+  const { isAdmin } = useSession();
+  const { namespaceId } = useScope();
   const { noLeaderSince, noDatabaseSince } = useFreshness();
   const [staleSince, wasInSync] = cause.name.startsWith('database-')
     ? [noDatabaseSince, status.hasHadDatabase]
@@ -77,6 +80,11 @@ function FindingAlert({ cause, consequences, status }: Group & { status: Cluster
           {[cause, ...consequences].some(({ name }) => name === 'instances-unconfirmed') && (
             <div>
               <RemoveUnconfirmed />
+            </div>
+          )}
+          {isAdmin && [cause, ...consequences].some(({ name }) => name === 'configs-held') && (
+            <div>
+              <Link to={pathIn('/recovery', namespaceId)}>{t('Recover from applications')}</Link>
             </div>
           )}
           {details.length > 0 && (

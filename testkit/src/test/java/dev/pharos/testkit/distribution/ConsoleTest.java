@@ -92,6 +92,12 @@ final class ConsoleTest {
 
     @Test
     @Tag("all")
+    void recoversConfigurationsFromApplications() throws Exception {
+        browseAtOneNode("console-recovery", "recovery");
+    }
+
+    @Test
+    @Tag("all")
     void managesSkillsAndHasNoDetours() throws Exception {
         browseAtOneNode("console-skills", "skills", "detours");
     }
