@@ -94,7 +94,9 @@ export default function RecoveryPage() {
       },
     });
   const stateOf = (config: HeldConfig) => {
-    if (!config.versions.some(canReturn)) return t('Cannot return');
+    if (!config.versions.some(canReturn)) {
+      return config.versions.some((one) => one.unanswered) ? t('No answer yet') : t('Cannot return');
+    }
     if (chosenOf(config) === undefined) return t('Choose a version');
     return config.storedMd5 === '' ? t('Is created') : t('Replaces the stored content');
   };

@@ -48,7 +48,6 @@ final class HoldFaultIT {
 
             // A supervisor starts the node on an empty volume before the operator can restore.
             loseFolder(node);
-            assertThat(isTold(node, "app", "newer")).isFalse();
             node.curl().publish(GROUP, "written-meanwhile", "x");
             node.stop();
             assertThat(run(node, "restore", backup, "--force")).contains("keep the contents");

@@ -114,6 +114,10 @@ final class ConfigRecoveryTest {
                 .contains("several versions");
         assertThat(isStored(APP)).isFalse();
 
+        client(4).has(key("twin"), "pool: 10");
+        client(5).has(key("twin"), "pool: 11");
+        assertThat(recover("--apply", "--choose", md5("pool: 10")).text())
+                .contains("several configurations have a version");
         assertThat(recover("--apply", "--choose", md5("pool: 10"), "app.yaml").status()).isZero();
         assertThat(curl.read("G", "app.yaml")).isEqualTo("pool: 10");
         assertThat(isStored(key("mixed"))).isFalse();
@@ -172,7 +176,10 @@ final class ConfigRecoveryTest {
         silent.grpc().acknowledges(false);
         client(2).has(key("z"), "x");
 
-        assertThat(recover().text()).contains("1 can return, 0 need a choice, 40 cannot return");
+        Cli.Result preview = recover();
+        assertThat(preview.text())
+                .contains("1 can return, 0 need a choice, 0 cannot return", "may still return");
+        assertThat(preview.status()).isOne();
         assertThat(silent.questions()).isLessThan(10);
     }
 

@@ -44,11 +44,21 @@ public record StoreBeginningFile(Path folder) {
         if (text.isEmpty()) {
             return OptionalLong.empty();
         }
-        long stored = text.matches("\\d{1,18}") ? Long.parseLong(text) : Long.MAX_VALUE;
+        long stored = parse(text);
         if (stored > nowMillis) {
             write(nowMillis);
         }
         return OptionalLong.of(Math.min(stored, nowMillis));
+    }
+
+    /** Returns whether the store began after this time, or has not begun yet. */
+    public boolean isAfter(long millis) throws IOException {
+        String text = DataFolder.read(folder, NAME).orElse("");
+        return !text.isEmpty() && parse(text) > millis;
+    }
+
+    private static long parse(String text) {
+        return text.matches("\\d{1,18}") ? Long.parseLong(text) : Long.MAX_VALUE;
     }
 
     public void write(long millis) throws IOException {

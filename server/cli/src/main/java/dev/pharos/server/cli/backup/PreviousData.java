@@ -1,14 +1,13 @@
 package dev.pharos.server.cli.backup;
 
-import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.hold.HoldState;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.bootstrap.storage.ConfigCopyFile;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cluster.raft.snapshot.NodeSnapshotSource;
 import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.folder.StoreBeginningFile;
+import dev.pharos.server.service.hold.StoreKnowledge;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
-import dev.pharos.server.storage.LocalCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
@@ -34,25 +33,19 @@ record PreviousData(DataFolder folder, OutputFormat format) {
     }
 
     /**
-     * Returns whether the data was lost before the restore. That includes a node that has come back
-     * empty, and has run until the restore. Otherwise the restore is a deliberate step back.
+     * Returns whether the data was lost before the restore. That includes a node that has recently
+     * come back empty, and has run until the restore. Otherwise the restore is a deliberate step
+     * back.
      *
      * @param state the result of {@link #load}
      */
-    boolean isLost(Optional<StateSnapshot> state) {
-        if (state.isEmpty() || state.get().of(HoldState.SUBJECT).hasOpenHolds()) {
-            return true;
-        }
-        try {
-            ConfigState.Snapshot configs =
-                    new ConfigCopyFile(folder.path())
-                            .load()
-                            .map(LocalCopy.Saved::state)
-                            .orElse(state.get().configs());
-            return configs.views().isEmpty() && configs.counters().revision() == 0;
-        } catch (IOException _) {
-            return true;
-        }
+    boolean isLost(Optional<StateSnapshot> state, BackupSummary backup) throws IOException {
+        long recentMillis =
+                System.currentTimeMillis() - StoreKnowledge.STANDARD_HOLD_TIME.toMillis();
+        return state.isEmpty()
+                || state.get().of(HoldState.SUBJECT).open() > 0
+                || new StoreBeginningFile(folder.path())
+                        .isAfter(Math.max(backup.contents().atMillis(), recentMillis));
     }
 
     /** Says what the folder has, and what it gets instead. */

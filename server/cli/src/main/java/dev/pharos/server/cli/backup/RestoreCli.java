@@ -83,7 +83,7 @@ public final class RestoreCli implements Callable<Integer> {
                                     state.flatMap(RestoreCli::accountsIn)
                                             .orElse(backupSummary.accounts()))
                             : Optional.empty();
-            boolean isLoss = previous.isLost(state);
+            boolean isLoss = previous.isLost(state, backupSummary);
             Optional<Path> aside = BackupRestorer.restoreTo(folder, file, force, isLoss, policy);
             if (dropped.isPresent()) {
                 new CommonAccountsFile(DataFolder.commonAccounts(folder.path()))

@@ -52,8 +52,8 @@ import picocli.CommandLine.Parameters;
             "  pharos config recover --choose MD5 --apply   if clients disagree",
             "  pharos config recover --discard old.yaml     show what would be given up",
             "",
-            "Exit codes: 0 shown, or done; 1 some configurations were not recovered, or a",
-            "node has not answered; 2 failure; 3 the node does not answer."
+            "Exit codes: 0 shown, or done; 1 not all was recovered, or a client or another",
+            "node did not answer; 2 failure; 3 the node that you called is unreachable."
         })
 final class ConfigRecoverCli implements Callable<Integer> {
     private static final String PATH = "/config/recovery";
@@ -117,7 +117,10 @@ final class ConfigRecoverCli implements Callable<Integer> {
         Consumer<JsonWriter> members = json -> json.members(plan.preview()).text("plan", id);
         boolean isComplete = warnOfSilentNodes(plan.preview());
         if (plan.preview().configs().isEmpty()) {
-            command.line(new Phrase("nothing was changed: no such configuration is held"));
+            command.line(
+                    selection().isEmpty()
+                            ? new Phrase("nothing was changed: no configuration is held")
+                            : new Phrase("nothing was changed: no such configuration is held"));
             command.line(
                     new Phrase(
                             "Applications that need a login appear only after their"
@@ -133,7 +136,7 @@ final class ConfigRecoverCli implements Callable<Integer> {
         if (!applies) {
             printNextStep(plan, id);
             command.result(members);
-            return isComplete ? 0 : ExitCodes.NEGATIVE;
+            return isComplete && plan.unanswered().isEmpty() ? 0 : ExitCodes.NEGATIVE;
         }
         if (!planId.orElse(id).equals(id)) {
             command.result(members);
@@ -202,6 +205,10 @@ final class ConfigRecoverCli implements Callable<Integer> {
                                     "nothing was changed: to publish exactly these"
                                             + " versions, add --apply --plan {id}")
                             .with("id", id));
+            command.line(
+                    new Phrase(
+                            "Wait until all applications have reconnected. A client"
+                                    + " that returns after the recovery loses its own version."));
         }
     }
 

@@ -26,7 +26,10 @@ import java.util.stream.Stream;
 record ConfigRecoveryPlan(RecoveryPreview preview, List<String> chosen) {
     private static final int ID_LENGTH = 16;
 
-    /** Fails if a choice matches no version, or if two choices are about one configuration. */
+    /**
+     * Fails if a choice matches no version, if two choices are about one configuration, or if one
+     * choice is about two configurations.
+     */
     void checkChoices() throws PhrasedException {
         Set<String> unused = new TreeSet<>(chosen);
         for (HeldConfig config : preview.configs()) {
@@ -39,7 +42,15 @@ record ConfigRecoveryPlan(RecoveryPreview preview, List<String> chosen) {
                                                 + " recover them one after the other")
                                 .with("key", config.key()));
             }
-            own.forEach(unused::remove);
+            if (!own.isEmpty() && !unused.remove(own.getFirst())) {
+                throw new PhrasedException(
+                        new Phrase(
+                                        "nothing was changed: several configurations"
+                                                + " have a version with the md5 {md5}; narrow the"
+                                                + " command with a data ID, --group or"
+                                                + " --namespace")
+                                .with("md5", own.getFirst()));
+            }
         }
         if (!unused.isEmpty()) {
             throw new PhrasedException(
@@ -81,7 +92,17 @@ record ConfigRecoveryPlan(RecoveryPreview preview, List<String> chosen) {
     }
 
     List<HeldConfig> lost() {
-        return preview.configs().stream().filter(one -> !canReturn(one)).toList();
+        return preview.configs().stream()
+                .filter(one -> !canReturn(one) && !isUnanswered(one))
+                .toList();
+    }
+
+    List<HeldConfig> unanswered() {
+        return preview.configs().stream().filter(ConfigRecoveryPlan::isUnanswered).toList();
+    }
+
+    static boolean isUnanswered(HeldConfig config) {
+        return !canReturn(config) && config.versions().stream().anyMatch(CachedVersion::unanswered);
     }
 
     /** Returns the first configuration that has such a version. */

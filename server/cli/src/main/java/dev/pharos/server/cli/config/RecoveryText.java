@@ -47,6 +47,11 @@ record RecoveryText(NodeCommand command, ConfigRecoveryPlan plan) {
         printVersions(
                 new Phrase("These configurations cannot return. Publish them from another source:"),
                 plan.lost());
+        printVersions(
+                new Phrase(
+                        "These configurations may still return, but their clients have"
+                                + " not answered:"),
+                plan.unanswered());
         command.line(
                 new Phrase("{ready} can return, {undecided} need a choice, {lost} cannot return")
                         .with("ready", plan.ready().size())
@@ -71,12 +76,7 @@ record RecoveryText(NodeCommand command, ConfigRecoveryPlan plan) {
                                         .filter(version -> !version.md5().equals(one.storedMd5()))
                                         .mapToInt(CachedVersion::clientCount)
                                         .sum())
-                .column(
-                        new Phrase("CAN RETURN"),
-                        one ->
-                                ConfigRecoveryPlan.canReturn(one)
-                                        ? new Phrase("yes")
-                                        : new Phrase("no"))
+                .column(new Phrase("CAN RETURN"), RecoveryText::canReturn)
                 .column(
                         new Phrase("EFFECT"),
                         one ->
@@ -84,6 +84,13 @@ record RecoveryText(NodeCommand command, ConfigRecoveryPlan plan) {
                                         ? new Phrase("the applications delete their copies")
                                         : new Phrase("the applications get the stored content"))
                 .print();
+    }
+
+    private static Phrase canReturn(HeldConfig config) {
+        if (ConfigRecoveryPlan.isUnanswered(config)) {
+            return new Phrase("unknown");
+        }
+        return ConfigRecoveryPlan.canReturn(config) ? new Phrase("yes") : new Phrase("no");
     }
 
     private Listing<HeldConfig> names(List<HeldConfig> configs) {

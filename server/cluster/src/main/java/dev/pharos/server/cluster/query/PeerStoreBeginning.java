@@ -31,6 +31,7 @@ public final class PeerStoreBeginning implements AutoCloseable {
     private static final PeerQuery<String, Long> BEGINNING =
             new PeerQuery<>(PeerNetwork.Topic.STORE_BEGINNING, 1, Format.TEXT, Format.INT64);
 
+    private static final long ESTABLISHED = 0;
     private static final long NO_ANSWER = Long.MAX_VALUE;
 
     private final PeerNetwork network;
@@ -47,9 +48,6 @@ public final class PeerStoreBeginning implements AutoCloseable {
 
         /** Accepts the time if it is earlier than {@link #millis}. May block. */
         void merge(long millis);
-
-        /** Returns whether the beginning still matters. */
-        boolean isRecent();
     }
 
     public PeerStoreBeginning(
@@ -85,7 +83,7 @@ public final class PeerStoreBeginning implements AutoCloseable {
             }
         }
         boolean isComplete = !answered.isEmpty() && answered.size() >= cluster.nodes().size() - 1;
-        if (isComplete || !own.isRecent()) {
+        if (isComplete || own.millis() == ESTABLISHED) {
             close();
         }
     }
@@ -95,7 +93,7 @@ public final class PeerStoreBeginning implements AutoCloseable {
         // A member of an older release can hold nothing, so its store counts as established.
         long millis =
                 level > 0 && level < FeatureLevel.HOLDS.number()
-                        ? 0
+                        ? ESTABLISHED
                         : BEGINNING
                                 .ask(network, node, cluster, TIMEOUT)
                                 .exceptionally(_ -> NO_ANSWER)

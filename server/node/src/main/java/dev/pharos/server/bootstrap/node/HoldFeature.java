@@ -75,10 +75,5 @@ record HoldFeature(NodeCore node) {
                         e.getMessage());
             }
         }
-
-        @Override
-        public boolean isRecent() {
-            return store.isYoung();
-        }
     }
 }

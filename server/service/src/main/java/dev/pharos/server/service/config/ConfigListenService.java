@@ -40,6 +40,10 @@ public record ConfigListenService(
             Caller caller, List<ListenedConfig> requested, ConfigReader reader) {
         stateMachine.requireCaughtUp();
         List<ListenedConfig> listened = readable(caller, requested);
+        // A listener joins an existing hold, because its content may be another version.
+        listened.stream()
+                .filter(one -> holds.isHeld(one.key(), one.md5()))
+                .forEach(one -> holds.offer(one.key(), one.md5()));
         List<ListenedConfig> changed = findDiffering(listened, reader);
         return changed.stream().allMatch(this::isFormerVersion)
                 ? CompletableFuture.completedStage(changed)

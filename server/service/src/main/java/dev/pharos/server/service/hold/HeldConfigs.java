@@ -49,11 +49,14 @@ public final class HeldConfigs implements Holds {
             return;
         }
         Optional<Hold> known = find(key);
-        if (known.isEmpty()
-                && recorded().holds().size() + unrecorded.size() >= HoldView.HOLDS_MAX) {
+        if (known.isEmpty() && recorded().open() + unrecorded.size() >= HoldView.HOLDS_MAX) {
             hasOverflowed = true;
-        } else if (known.isEmpty() || known.get().accepts(md5)) {
+            return;
+        }
+        if (known.isEmpty() || known.get().accepts(md5)) {
             unrecorded.merge(key, Hold.of(key, md5), Hold::merge);
+        }
+        if (known.filter(Hold::isReleased).isEmpty()) {
             onBegun.accept(key);
         }
     }
@@ -117,7 +120,7 @@ public final class HeldConfigs implements Holds {
     }
 
     private Optional<Hold> find(ConfigKey key) {
-        // Reads in this order, because a hold moves from the first place to the second.
+        // Reads "unrecorded" first, because a hold moves from there to the Raft state.
         Hold local = unrecorded.get(key);
         Optional<Hold> shared = recorded().holds().get(key);
         return local == null

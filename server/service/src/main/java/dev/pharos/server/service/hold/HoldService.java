@@ -6,7 +6,6 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.spi.Caller;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,11 +20,6 @@ public record HoldService(HeldConfigs held, CommandWriter writer) {
     public List<Hold> holds(Caller caller) {
         requireAdmin(caller);
         return held.inForce();
-    }
-
-    /** Returns the time at which all holds end. */
-    public Instant end() {
-        return held.store().end();
     }
 
     /**

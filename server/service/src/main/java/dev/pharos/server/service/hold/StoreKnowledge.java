@@ -17,7 +17,7 @@ import java.util.SequencedSet;
 public final class StoreKnowledge {
     public static final Duration STANDARD_HOLD_TIME = Duration.ofDays(3);
 
-    /** The beginning of a store that has not lost its data, or that is older than holds. */
+    /** Marks a store that has lost no data, or that release 0.6.0 or older has created. */
     public static final long ESTABLISHED = 0;
 
     private static final int REPLACED_MAX = 20_000;
@@ -52,7 +52,7 @@ public final class StoreKnowledge {
     }
 
     /** Returns whether holds are possible now. */
-    public boolean isYoung() {
+    boolean isYoung() {
         long began = beganMillis;
         return began != ESTABLISHED
                 && holdTime.isPositive()

@@ -115,6 +115,12 @@ public record ClusterCaches(
             return Optional.empty();
         }
 
+        /** Returns whether a client has this content, and has an SDK that can return it. */
+        boolean mayAnswer(Wanted wanted) {
+            return holders(wanted.key()).stream()
+                    .anyMatch(one -> one.md5().equals(wanted.md5()) && one.isReturnable());
+        }
+
         /** Says why {@link #content} has returned nothing. */
         Phrase whyMissing(Wanted wanted) {
             List<Holders> holders =
@@ -124,13 +130,14 @@ public record ClusterCaches(
             if (holders.isEmpty()) {
                 return new Phrase("no client with this content is connected now");
             }
-            if (holders.stream().noneMatch(Holders::isReturnable)) {
+            if (!mayAnswer(wanted)) {
                 return new Phrase("only the Java SDK 2.0 or later can return its contents");
             }
             return isOutOfTime()
                     ? new Phrase(
-                            "the time for asking clients is over; recover the other"
-                                    + " configurations, and then try again")
+                            "the command timed out before it could ask for this"
+                                    + " content; narrow it with --namespace or data IDs, and try"
+                                    + " again")
                     : new Phrase(
                             "no client has returned the content that it has announced; try again");
         }

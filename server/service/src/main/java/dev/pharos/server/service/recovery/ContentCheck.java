@@ -27,24 +27,27 @@ record ContentCheck(ConfigValidator validator) {
 
     /**
      * Returns whether a plugin of the client has probably encrypted the content. Clients do not say
-     * so, and never return the data key, so only the name and the form of the text can tell.
+     * so, and never return the data key, so only the stored version, the name and the form of the
+     * text can tell.
      */
-    static boolean looksEncrypted(ConfigKey key, String text) {
-        return key.dataId().startsWith(ConfigKey.CIPHER)
-                && ENCODED.matcher(text).matches()
-                && !PROPERTY.matcher(text).find();
+    static boolean looksEncrypted(ConfigKey key, String text, Optional<ConfigContent> stored) {
+        return stored.filter(content -> !content.encryptedKey().isEmpty()).isPresent()
+                || (key.dataId().startsWith(ConfigKey.CIPHER)
+                        && ENCODED.matcher(text).matches()
+                        && !PROPERTY.matcher(text).find());
     }
 
     /** Returns what the operator should know before the content is published. */
-    static Optional<Phrase> warning(ConfigKey key, String text, String type) {
-        if (looksEncrypted(key, text)) {
+    static Optional<Phrase> warning(ConfigKey key, String text, Optional<ConfigContent> stored) {
+        if (looksEncrypted(key, text, stored)) {
             return Optional.of(
                     new Phrase(
                             "a plugin of the client seems to have encrypted this"
                                     + " content, and clients do not return the data key; choose"
                                     + " it only if it is not encrypted"));
         }
-        return ConfigTypes.check(key, ConfigContent.of(text, type, ""))
+        return ConfigTypes.check(
+                        key, ConfigContent.of(text, stored.map(ConfigContent::type).orElse(""), ""))
                 .map(_ -> new Phrase("the content has a syntax error, and is recovered unchanged"));
     }
 }

@@ -48,6 +48,7 @@ public record RecoveryPreview(
      * @param clientCount the number of clients that have announced this md5, with any SDK
      * @param clients the first five of these clients
      * @param bytes the length in UTF-8. It is present only if the version can be recovered.
+     * @param unanswered whether a client could return the content, but has not done so in time
      * @param remark why the version cannot be recovered, or why it needs attention
      */
     public record CachedVersion(
@@ -55,6 +56,7 @@ public record RecoveryPreview(
             int clientCount,
             List<Subscriber> clients,
             Optional<Long> bytes,
+            boolean unanswered,
             Optional<Phrase> remark) {
         public boolean canReturn() {
             return bytes.isPresent();

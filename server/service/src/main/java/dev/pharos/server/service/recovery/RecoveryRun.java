@@ -4,6 +4,7 @@ import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -185,6 +186,9 @@ final class RecoveryRun {
                                                     request.proposal().changes().size(),
                                                     start == Start.PUBLISH)));
         } catch (FaultException refused) {
+            if (refused.fault() instanceof Fault.OutcomeUnknown) {
+                throw refused;
+            }
             edits.forEach(edit -> skip(edit.key(), refused.phrase()));
         }
         edits.clear();

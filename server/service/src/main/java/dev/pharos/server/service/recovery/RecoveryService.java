@@ -125,9 +125,12 @@ public record RecoveryService(
                         .map(md5 -> examine(survey, new Wanted(key, md5), stored))
                         .sorted(Comparator.comparingInt(one -> -one.version().clientCount()))
                         .toList();
+        // Only its own node knows a listener that has the stored content.
+        boolean isAgreed =
+                versions.size() == 1 && (stored.isEmpty() || survey.silentNodes().isEmpty());
         Optional<String> proposed =
                 versions.stream()
-                        .filter(one -> versions.size() == 1 && one.isSafe())
+                        .filter(one -> isAgreed && one.isSafe())
                         .map(one -> one.version().md5())
                         .findFirst();
         return new HeldConfig(
@@ -152,7 +155,14 @@ public record RecoveryService(
         }
         Optional<String> content = survey.content(wanted);
         if (content.isEmpty()) {
-            return unusable(survey, wanted, survey.whyMissing(wanted));
+            return new Examined(
+                    version(
+                            survey,
+                            wanted,
+                            Optional.empty(),
+                            survey.mayAnswer(wanted),
+                            Optional.of(survey.whyMissing(wanted))),
+                    false);
         }
         String text = content.get();
         Optional<Phrase> refusal =
@@ -160,19 +170,23 @@ public record RecoveryService(
         if (refusal.isPresent()) {
             return unusable(survey, wanted, refusal.get());
         }
-        Optional<Phrase> warning =
-                ContentCheck.warning(key, text, stored.map(ConfigContent::type).orElse(""));
+        Optional<Phrase> warning = ContentCheck.warning(key, text, stored);
         return new Examined(
-                version(survey, wanted, Optional.of(MemorySize.utf8(text)), warning),
-                !ContentCheck.looksEncrypted(key, text));
+                version(survey, wanted, Optional.of(MemorySize.utf8(text)), false, warning),
+                !ContentCheck.looksEncrypted(key, text, stored));
     }
 
     private static Examined unusable(Survey survey, Wanted wanted, Phrase reason) {
-        return new Examined(version(survey, wanted, Optional.empty(), Optional.of(reason)), false);
+        return new Examined(
+                version(survey, wanted, Optional.empty(), false, Optional.of(reason)), false);
     }
 
     private static CachedVersion version(
-            Survey survey, Wanted wanted, Optional<Long> bytes, Optional<Phrase> remark) {
+            Survey survey,
+            Wanted wanted,
+            Optional<Long> bytes,
+            boolean isUnanswered,
+            Optional<Phrase> remark) {
         List<Holders> holders =
                 survey.holders(wanted.key()).stream()
                         .filter(one -> one.md5().equals(wanted.md5()))
@@ -188,6 +202,7 @@ public record RecoveryService(
                 holders.stream().mapToInt(Holders::count).sum(),
                 named,
                 bytes,
+                isUnanswered,
                 remark);
     }
 }

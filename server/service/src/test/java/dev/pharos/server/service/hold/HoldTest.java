@@ -10,6 +10,7 @@ import dev.pharos.core.config.ConfigReader;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.hold.Hold;
 import dev.pharos.core.hold.HoldState;
 import dev.pharos.core.hold.HoldView;
 import dev.pharos.core.model.ConfigKey;
@@ -120,6 +121,10 @@ final class HoldTest {
         begin();
         other.store().setBeganMillis(runtime.millis());
         listen("last copy");
+        listen("another version");
+        assertThat(other.inForce())
+                .singleElement()
+                .satisfies(hold -> assertThat(hold.md5s()).hasSize(2));
         assertThat(other.isLost(KEY)).isTrue();
     }
 
@@ -221,6 +226,10 @@ final class HoldTest {
         runtime.pass(MOMENT);
         assertThat(holds.holds(CALLER)).hasSize(HoldView.HOLDS_MAX);
         assertThat(findings.now().getFirst().cause()).contains("are not protected");
+
+        var _ = holds.release(CALLER, holds.holds(CALLER).stream().map(Hold::key).toList());
+        runtime.pass(MOMENT);
+        assertThat(listen("after the flood").isTold).isFalse();
     }
 
     private HeldConfigs heldFor(Duration time) {
