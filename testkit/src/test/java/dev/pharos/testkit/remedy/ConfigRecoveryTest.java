@@ -105,7 +105,9 @@ final class ConfigRecoveryTest {
                 .contains(
                         md5("pool: 99") + "  clients: 1 (127.0.2.2)",
                         "0 can return, 2 need a choice");
-        assertThat(recover("--show", md5("pool: 99")).text()).isEqualTo("pool: 99");
+        assertThat(recover("G/app.yaml", "--show", md5("pool: 99").substring(0, 8)).text())
+                .isEqualTo("pool: 99");
+        assertThat(recover("app.yml").text()).contains("2 other configurations are held");
         assertThat(recover("--apply", "--choose", md5("go")).text())
                 .contains("no client can return");
         assertThat(

@@ -43,7 +43,9 @@ public record RecoveryEndpoints(RecoveryService recovery) implements Endpoints {
                                     namespace.map(key.namespace()::equals).orElse(true)
                                             && group.map(key.group()::equals).orElse(true)
                                             && (dataIds.isEmpty()
-                                                    || dataIds.contains(key.dataId())));
+                                                    || dataIds.contains(key.dataId())
+                                                    || dataIds.contains(
+                                                            ConfigName.of(key).toString())));
 
     private static final Param<String> MD5 =
             text("md5").about("the md5 of a version in the preview").required();

@@ -106,21 +106,33 @@ final class ConfigRecoverCli implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         checkOptions();
+        RecoveryPreview preview = command.ops().read(PATH, selection()).as(RecoveryPreview.class);
         ConfigRecoveryPlan plan =
                 new ConfigRecoveryPlan(
-                        command.ops().read(PATH, selection()).as(RecoveryPreview.class), chosen);
+                        preview,
+                        chosen.stream()
+                                .map(md5 -> ConfigRecoveryPlan.wholeMd5(preview, md5))
+                                .toList());
         if (shown.isPresent()) {
-            return show(plan, shown.get());
+            return show(plan, ConfigRecoveryPlan.wholeMd5(preview, shown.get()));
         }
         plan.checkChoices();
         String id = discards ? plan.discardId() : plan.id();
         Consumer<JsonWriter> members = json -> json.members(plan.preview()).text("plan", id);
         boolean isComplete = warnOfSilentNodes(plan.preview());
-        if (plan.preview().configs().isEmpty()) {
-            command.line(
-                    selection().isEmpty()
-                            ? new Phrase("nothing was changed: no configuration is held")
-                            : new Phrase("nothing was changed: no such configuration is held"));
+        if (preview.configs().isEmpty() && preview.otherCount() > 0) {
+            command.result(members);
+            command.note(
+                    new Phrase(
+                                    "pharos: no held configuration has these names, but"
+                                            + " {count} other {count:configuration"
+                                            + " is|configurations are} held; run the command"
+                                            + " without names to see them")
+                            .with("count", preview.otherCount()));
+            return ExitCodes.NEGATIVE;
+        }
+        if (preview.configs().isEmpty()) {
+            command.line(new Phrase("nothing was changed: no configuration is held"));
             command.line(
                     new Phrase(
                             "Applications that need a login appear only after their"

@@ -25,6 +25,24 @@ import java.util.stream.Stream;
  */
 record ConfigRecoveryPlan(RecoveryPreview preview, List<String> chosen) {
     private static final int ID_LENGTH = 16;
+    private static final int SHORT_MD5_LENGTH = 8;
+
+    /**
+     * Returns the whole md5 for its beginning, which the console shows. Returns any other text
+     * unchanged.
+     */
+    static String wholeMd5(RecoveryPreview preview, String beginning) {
+        List<String> found =
+                preview.configs().stream()
+                        .flatMap(one -> one.versions().stream())
+                        .map(CachedVersion::md5)
+                        .filter(md5 -> md5.startsWith(beginning))
+                        .distinct()
+                        .toList();
+        return found.size() == 1 && beginning.length() >= SHORT_MD5_LENGTH
+                ? found.getFirst()
+                : beginning;
+    }
 
     /**
      * Fails if a choice matches no version, if two choices are about one configuration, or if one

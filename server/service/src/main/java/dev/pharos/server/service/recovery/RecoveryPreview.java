@@ -10,12 +10,13 @@ import java.util.Optional;
 /**
  * The held configurations, with the versions that the applications have. It contains no contents.
  *
+ * @param otherCount the number of held configurations that the selection leaves out
  * @param silentNodes the nodes that have not answered, or that run an older release. Their clients
  *     are missing.
  * @param encrypts whether the cluster encrypts secret configurations when it stores them
  */
 public record RecoveryPreview(
-        List<HeldConfig> configs, List<String> silentNodes, boolean encrypts) {
+        List<HeldConfig> configs, int otherCount, List<String> silentNodes, boolean encrypts) {
     /**
      * A configuration of which applications have a content that the store does not know.
      *

@@ -55,15 +55,13 @@ public record RecoveryService(
 
     /** Shows what the clients can return of the selected held configurations. Changes nothing. */
     public RecoveryPreview preview(Caller caller, Predicate<ConfigKey> selection) {
-        List<Hold> held =
-                held(caller).stream()
-                        .filter(hold -> selection.test(hold.key()))
-                        .sorted(Comparator.comparing(Hold::key))
-                        .toList();
+        List<Hold> all = held(caller);
+        List<Hold> held = all.stream().filter(hold -> selection.test(hold.key())).toList();
         Survey survey = caches.survey(held.stream().map(Hold::key).toList(), PREVIEW_PATIENCE);
         List<HeldConfig> configs =
                 survey.inParallel(held, hold -> examine(caller, survey, hold)).toList();
-        return new RecoveryPreview(configs, survey.silentNodes(), encrypts.getAsBoolean());
+        return new RecoveryPreview(
+                configs, all.size() - held.size(), survey.silentNodes(), encrypts.getAsBoolean());
     }
 
     /** Returns one version of a held configuration, so that the operator can compare versions. */
@@ -160,7 +158,7 @@ public record RecoveryService(
                             survey,
                             wanted,
                             Optional.empty(),
-                            survey.mayAnswer(wanted),
+                            survey.mayAnswer(wanted) || !survey.silentNodes().isEmpty(),
                             Optional.of(survey.whyMissing(wanted))),
                     false);
         }
