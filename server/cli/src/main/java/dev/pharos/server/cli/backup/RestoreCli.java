@@ -104,10 +104,11 @@ public final class RestoreCli implements Callable<Integer> {
             format.note(
                     isLoss
                             ? new Phrase(
-                                    "running applications keep the contents that are"
-                                            + " newer than the backup. After the start, run"
-                                            + " `pharos config recover` to bring these contents"
-                                            + " back")
+                                    "running applications keep the contents that only"
+                                            + " they have. After the start, run `pharos config"
+                                            + " recover` to bring these contents back. This does"
+                                            + " not cover contents that the restore replaces in a"
+                                            + " database")
                             : new Phrase(
                                     "after the start, running applications get the"
                                             + " contents of the backup"));
