@@ -50,7 +50,9 @@ test('a recent change leads back in Chinese, and names what the history cannot t
   await look(page, 'recent-go-back-zh');
   await goBack.click();
   await dialog(page).getByLabel('撤销此时间起的变更').fill('2020-01-01T10:00');
-  await dialog(page).getByText(/recent.txt: 节点在 .* 以空数据/).waitFor();
+  await dialog(page)
+    .getByText(/recent.txt: 节点在 .* 以空数据/)
+    .waitFor();
   await look(page, 'go-back-unknown-zh');
 
   await page.reload();

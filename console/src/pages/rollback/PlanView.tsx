@@ -21,6 +21,7 @@ export function PlanView({ plan }: { plan: RollbackPlan }) {
   const having = (effect: Effect) => plan.changes.filter((one) => effectOf(one) === effect);
   const steps = ORDER.flatMap(having);
   const page = Math.max(1, Math.min(wantedPage, Math.ceil(steps.length / PAGE_SIZE)));
+  const isKnown = plan.unknown.length === 0 && !plan.mayLackDeleted;
   const summary = t('{added} brought back, {changed} changed, {removed} removed. You can undo this like any request.', {
     added: having('create').length,
     changed: having('change').length,
@@ -28,7 +29,7 @@ export function PlanView({ plan }: { plan: RollbackPlan }) {
   });
   return (
     <>
-      <p role="status">{steps.length > 0 ? summary : t('There is nothing to change.')}</p>
+      <p role="status">{steps.length > 0 ? summary : isKnown && t('There is nothing to change.')}</p>
       <Warnings plan={plan} />
       {steps.length > 0 && (
         <Collapse

@@ -14,13 +14,18 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.store.HistoryArchive;
+import dev.pharos.server.storage.DatabaseHistory;
 import dev.pharos.server.storage.DatabasePeers;
 import dev.pharos.server.storage.StorageSettings;
+import dev.pharos.server.storage.factory.Databases;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -218,6 +223,22 @@ final class DatabaseAwayTest {
                             });
             assertThat(member.text("a")).isEqualTo("one");
             assertThat(standalone.log().incompleteReason()).isEmpty();
+        }
+    }
+
+    @Test
+    void tellsTheHistoryThatTheDatabaseIsDown() throws Exception {
+        try (StorageNode standalone = node();
+                DatabaseHistory history =
+                        Databases.history(
+                                StorageNode.settings(DatabaseServer.USER, server.url("nacos")),
+                                fault -> fault)) {
+            standalone.log().keepInformed(history);
+            HistoryArchive archive = history.archive().orElseThrow();
+            standalone.publish("a", "one");
+            assertThat(archive.outage()).isEmpty();
+            server.kill();
+            await().until(archive::outage, Optional.of(FindingKind.DATABASE_UNREACHABLE)::equals);
         }
     }
 

@@ -119,7 +119,7 @@ final class MasterChangeTest {
                 StorageNode node = StorageNode.start(behind(proxy));
                 DatabaseHistoryStore history =
                         new DatabaseHistoryStore(behind(proxy), fault -> fault)) {
-            node.log().reconnectOnServerChange(history);
+            node.log().keepInformed(history);
             publish(node, "a", "one");
             assertThat(history.load(1)).isPresent();
             awaitCopied("one");

@@ -121,7 +121,9 @@ final class ModelRun {
                 done.add(step.action().call());
                 rollbacks.observe(model);
                 // These steps replace the whole trail.
-                if (!done.getLast().matches("restore.*|lose the data folder")) {
+                if (done.getLast().matches("restore.*|lose the data folder")) {
+                    rollbacks.doubt();
+                } else {
                     audit.check();
                 }
                 if (step.isDelayed() && database.isPresent()) {

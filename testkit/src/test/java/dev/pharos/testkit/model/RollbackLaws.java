@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.server.api.review.RollbackPlan;
 import dev.pharos.server.service.config.PastState;
 import dev.pharos.server.service.encryption.KeyFile;
+import dev.pharos.server.storage.RestorePolicy;
 import dev.pharos.testkit.database.DatabaseServer;
 import dev.pharos.testkit.golden.json.JsonValue.Members;
+import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.model.Model.ConfigName;
 import java.nio.file.Files;
@@ -57,7 +59,9 @@ final class RollbackLaws {
                                 "repeat with -Dseed=" + seed + "\n" + String.join("\n", done),
                                 broken);
                     }
+                    knowsNothingBetweenABackupAndItsRestore(api, node, store);
                     if (database.isPresent()) {
+                        removesNothingThatAnOlderDumpLacks(api, node, store);
                         doesNotGuessAfterSql(api, node, store, database.get());
                         findsVersionsBehindABusyHistory(api, node, store, database.get());
                     }
@@ -104,6 +108,53 @@ final class RollbackLaws {
             done.add(rollbacks.rollBack(model));
             new Reads(api, store, model).mainVersions();
         }
+    }
+
+    private void knowsNothingBetweenABackupAndItsRestore(Api api, HurriedNode node, Store store)
+            throws Exception {
+        publish(api, "restored", "a", "1");
+        Instant lost = Instant.EPOCH;
+        // The second backup must carry the time of the first restore.
+        for (int round = 0; round < 2; round++) {
+            Path backup =
+                    Files.write(
+                            folder.resolve("backup"),
+                            new ApiSteps(api, new Model(), new Choices(0, true)).backup());
+            if (round == 0) {
+                lost = RollbackSteps.nextTime(store);
+            }
+            node.close();
+            node.restore(backup, RestorePolicy.REPLACE);
+            node.start();
+            Instant known = RollbackSteps.nextTime(store);
+            publish(api, "restored", "a", "after " + round);
+
+            RollbackPlan plan = RollbackSteps.plan(api, "restored", lost, List.of());
+            assertThat(plan.unknown())
+                    .map(RollbackPlan.Doubt::cause)
+                    .containsExactly(PastState.Cause.DATA_LOSS);
+            assertThat(plan.mayLackDeleted()).isTrue();
+            plan = RollbackSteps.plan(api, "restored", known, List.of());
+            assertThat(plan.changes()).hasSize(1);
+            assertThat(plan.mayLackDeleted()).isFalse();
+        }
+    }
+
+    private static void removesNothingThatAnOlderDumpLacks(Api api, HurriedNode node, Store store)
+            throws Exception {
+        publish(api, "dump", "old", "1");
+        Instant lost = RollbackSteps.nextTime(store);
+        node.close();
+        // An empty folder cannot tell this database from a dump that lacks a configuration.
+        Folders.emptied(node.data());
+        node.start();
+        publish(api, "dump", "recovered", "1");
+
+        RollbackPlan plan = RollbackSteps.plan(api, "dump", lost, List.of());
+        assertThat(plan.changes()).isEmpty();
+        assertThat(plan.unknown())
+                .map(RollbackPlan.Doubt::cause)
+                .containsOnly(PastState.Cause.DATA_LOSS);
     }
 
     private static void doesNotGuessAfterSql(

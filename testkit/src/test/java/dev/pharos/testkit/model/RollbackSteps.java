@@ -36,6 +36,9 @@ final class RollbackSteps {
 
     private Model observed = new Model();
 
+    /** The times that the store may not know, because it has lost data later or was empty. */
+    private final Set<Instant> mayBeLost = new HashSet<>();
+
     /**
      * The main versions at a time.
      *
@@ -65,6 +68,9 @@ final class RollbackSteps {
 
     String mark(Model model) {
         marks.add(new Mark(nextTime(store), Map.copyOf(model.formal), new HashSet<>()));
+        if (model.history.isEmpty()) {
+            mayBeLost.add(marks.getLast().time());
+        }
         return "mark " + marks.getLast().time();
     }
 
@@ -83,6 +89,11 @@ final class RollbackSteps {
     /** Drops the marks, because the history was replaced by an older history. */
     void forget() {
         marks.clear();
+    }
+
+    /** Notes that the data folder was replaced, while the database has kept the history. */
+    void doubt() {
+        marks.forEach(mark -> mayBeLost.add(mark.time()));
     }
 
     private static long entries(Model model, ConfigName key) {
@@ -120,7 +131,11 @@ final class RollbackSteps {
                                                 || one.cause() != PastState.Cause.OLD_TABLES)
                         .map(one -> new ConfigName(namespace, one.name().dataId()))
                         .toList();
-        assertThat(unknown).as("unknown in %s", plan).isSubsetOf(unrecorded);
+        if (!mayBeLost.contains(mark.time())
+                || plan.unknown().stream()
+                        .noneMatch(one -> one.cause() == PastState.Cause.DATA_LOSS)) {
+            assertThat(unknown).as("unknown in %s", plan).isSubsetOf(unrecorded);
+        }
         List<Change> changes =
                 keys.stream()
                         .filter(key -> !unknown.contains(key))

@@ -16,6 +16,7 @@ import dev.pharos.core.access.AccessCommand.SetSigningKey;
 import dev.pharos.core.access.AccessCommand.TokenUse;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Subject;
+import dev.pharos.core.config.Author;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.FaultException;
@@ -107,13 +108,17 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
     }
 
     private void record(AccessCommand command) {
-        lastEntry++;
         String change =
                 AuditEntry.shorten(
                         command instanceof AccessCommand.Coded
                                 ? Phrase.of(command.declaration().line().get()).encode()
                                 : command.change());
-        AuditEntry entry = new AuditEntry(lastEntry, command.atMillis(), command.author(), change);
+        addEntry(command.atMillis(), command.author(), change);
+    }
+
+    void addEntry(long atMillis, Author author, String stored) {
+        lastEntry++;
+        AuditEntry entry = new AuditEntry(lastEntry, atMillis, author, stored);
         audit = audit.with(lastEntry, entry).without(lastEntry - AUDIT_MAX);
     }
 

@@ -1,5 +1,6 @@
 package dev.pharos.server.backup;
 
+import dev.pharos.core.access.Restores;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.InitialState;
@@ -68,7 +69,7 @@ public final class BackupRestorer {
                 id,
                 into -> {
                     List<String> files = BackupFile.unpack(backup, into).files();
-                    dropParts(into, policy);
+                    adapt(into, policy);
                     NodeSnapshotSource.countContents(into);
                     return files;
                 });
@@ -87,20 +88,21 @@ public final class BackupRestorer {
     }
 
     /**
-     * Removes the holds from an unpacked backup, because they describe the listeners of that time.
-     * With {@link RestorePolicy#KEEP}, this method also removes the users and permissions, so that
-     * the node uses only the accounts in the database. This prevents a deleted user or an old
-     * password from working again after the restore.
+     * Records the restore in the audit trail of an unpacked backup. Removes the holds, because they
+     * describe the listeners of that time. With {@link RestorePolicy#KEEP}, this method also
+     * removes the users and permissions, so that the node uses only the accounts in the database.
+     * This prevents a deleted user or an old password from working again after the restore.
      */
-    private static void dropParts(Path unpacked, RestorePolicy policy) throws IOException {
+    private static void adapt(Path unpacked, RestorePolicy policy) throws IOException {
         Path state = unpacked.resolve(StateSnapshotFile.NAME);
         Path whole = Files.move(state, unpacked.resolve(StateSnapshotFile.NAME + ".whole"));
         new StateSnapshotFile(whole)
-                .copyWithout(
+                .copyChanged(
                         part ->
                                 Subjects.isHold(part)
                                         || (policy == RestorePolicy.KEEP
                                                 && Subjects.isUserOrPermission(part)),
+                        accounts -> Restores.record(accounts, System.currentTimeMillis()),
                         state);
         FileUtils.sync(state);
         Files.delete(whole);

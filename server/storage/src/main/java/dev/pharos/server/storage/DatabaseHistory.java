@@ -1,8 +1,11 @@
 package dev.pharos.server.storage;
 
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.store.ConfigHistoryStore;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /** Reads the contents of former versions of configurations from the database, on demand. */
 public interface DatabaseHistory extends ConfigHistoryStore {
@@ -17,4 +20,7 @@ public interface DatabaseHistory extends ConfigHistoryStore {
      * connections, because they may lead to a server that is no longer the master.
      */
     void reconnect(int address);
+
+    /** Sets the source of {@link dev.pharos.server.spi.store.HistoryArchive#outage}. */
+    void setOutages(Supplier<Optional<FindingKind>> outages);
 }

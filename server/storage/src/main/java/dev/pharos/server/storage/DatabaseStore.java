@@ -63,9 +63,9 @@ public interface DatabaseStore extends CatchUpStatus, AutoCloseable {
 
     /**
      * Makes the reader of the configuration history reconnect whenever this node switches to
-     * another database server.
+     * another database server. Also tells the reader about outages.
      */
-    void reconnectOnServerChange(DatabaseHistory history);
+    void keepInformed(DatabaseHistory history);
 
     /** Returns an object that reads and writes the user accounts in Nacos' tables. */
     NacosAccounts accounts(CommonAccounts common);

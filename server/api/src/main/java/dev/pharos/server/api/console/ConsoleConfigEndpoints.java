@@ -241,6 +241,7 @@ public record ConsoleConfigEndpoints(
                 get(USER, "Searches the history for removed configurations")
                         .at("/v3/console/ops/config/deleted")
                         .takes(NAME_FILTER, PAGE)
+                        .loadsHistory()
                         .answersPage(DeletedConfig.class, this::deleted),
                 get(USER, "Lists the versions of a configuration")
                         .at("/v3/console/ops/config/versions")

@@ -20,6 +20,8 @@ import java.util.Set;
  * @param changes the changes that fit into one change request
  * @param unknown the configurations that do not go back, or go back only in part
  * @param remaining the number of changes that need a further change request
+ * @param mayLackDeleted whether the history may lack configurations that were deleted since that
+ *     time. A warning gives the reason.
  */
 public record RollbackPlan(
         Namespace namespaceId,
@@ -27,6 +29,7 @@ public record RollbackPlan(
         List<Step> changes,
         List<Doubt> unknown,
         int remaining,
+        boolean mayLackDeleted,
         List<Warning> warnings) {
 
     /**
@@ -84,6 +87,7 @@ public record RollbackPlan(
                                                 one.why().reason()))
                         .toList(),
                 plan.remaining(),
+                plan.mayLackDeleted(),
                 plan.warnings().stream().map(Warning::new).toList());
     }
 }

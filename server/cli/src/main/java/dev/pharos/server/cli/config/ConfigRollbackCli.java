@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Show how a namespace differs from its state at a former time. With"
                     + " --apply, restore that state as one change that can be undone.",
-            "Contents, types, descriptions and tags go back. Deleted configurations"
+            "Contents, types, descriptions and tags are rolled back. Deleted configurations"
                     + " return, and newer configurations are removed. If the history cannot tell"
                     + " the state of a configuration, the command says so and does not guess."
         },
@@ -155,8 +155,8 @@ final class ConfigRollbackCli implements Callable<Integer> {
         return query;
     }
 
-    private static boolean isComplete(RollbackPlan plan) {
-        return plan.unknown().isEmpty() && plan.remaining() == 0;
+    static boolean isComplete(RollbackPlan plan) {
+        return plan.unknown().isEmpty() && plan.remaining() == 0 && !plan.mayLackDeleted();
     }
 
     private void print(RollbackPlan plan) {
@@ -179,27 +179,31 @@ final class ConfigRollbackCli implements Callable<Integer> {
         String at = Words.time(plan.to().toEpochMilli());
         command.line(
                 plan.changes().isEmpty()
-                        ? new Phrase("the namespace {namespace} back to {time}: nothing to change")
+                        ? (isComplete(plan)
+                                        ? new Phrase(
+                                                "rollback of {namespace} to {time}:"
+                                                        + " nothing to change")
+                                        : new Phrase(
+                                                "rollback of {namespace} to {time}: no"
+                                                        + " change can be planned"))
                                 .with("namespace", id)
                                 .with("time", at)
                         : new Phrase(
-                                        "the namespace {namespace} back to {time}:"
-                                                + " {added} brought back, {changed} changed,"
-                                                + " {removed} removed")
+                                        "rollback of {namespace} to {time}: {added} to"
+                                                + " restore, {changed} to change, {removed} to"
+                                                + " remove")
                                 .with("namespace", id)
                                 .with("time", at)
                                 .with("added", count(plan, "new"))
                                 .with("changed", count(plan, "changed"))
                                 .with("removed", count(plan, "removed")));
-        for (RollbackPlan.Doubt one : plan.unknown()) {
-            Phrase doubt =
-                    one.cause() == PastState.Cause.REFUSED
-                            ? new Phrase("pharos: cannot restore {name}: {reason}")
-                            : new Phrase(
-                                    "pharos: cannot tell the state of {name} at that"
-                                            + " time: {reason}");
-            command.note(doubt.with("name", one.name()).with("reason", one.reason()));
+        if (namespace.isEmpty() && plan.changes().isEmpty()) {
+            command.note(
+                    new Phrase(
+                            "pharos: only the namespace public was compared. Select"
+                                    + " another namespace with --namespace"));
         }
+        printDoubts(plan);
         plan.warnings()
                 .forEach(
                         one ->
@@ -207,6 +211,44 @@ final class ConfigRollbackCli implements Callable<Integer> {
                                         new Phrase("pharos: warning: {text}")
                                                 .with("text", one.text())));
         warnAboutGrays(plan);
+    }
+
+    private void printDoubts(RollbackPlan plan) {
+        List<RollbackPlan.Doubt> all = plan.unknown();
+        // A loss of data concerns the time, so one line says it for all configurations.
+        if (all.size() > 1
+                && plan.changes().isEmpty()
+                && all.stream().allMatch(one -> one.cause() == PastState.Cause.DATA_LOSS)) {
+            command.note(
+                    new Phrase(
+                                    "pharos: cannot tell the state of {count}"
+                                            + " configurations at that time: {reason}")
+                            .with("count", all.size())
+                            .with("reason", all.getFirst().reason()));
+            return;
+        }
+        for (RollbackPlan.Doubt one : all) {
+            Phrase doubt =
+                    switch (one.cause()) {
+                        case REFUSED -> new Phrase("pharos: cannot restore {name}: {reason}");
+                        case OLD_TABLES ->
+                                isChanged(plan, one)
+                                        ? new Phrase(
+                                                "pharos: {name} is restored only in part: {reason}")
+                                        : new Phrase(
+                                                "pharos: cannot restore {name}"
+                                                        + " completely: {reason}");
+                        default ->
+                                new Phrase(
+                                        "pharos: cannot tell the state of {name} at"
+                                                + " that time: {reason}");
+                    };
+            command.note(doubt.with("name", one.name()).with("reason", one.reason()));
+        }
+    }
+
+    private static boolean isChanged(RollbackPlan plan, RollbackPlan.Doubt doubt) {
+        return plan.changes().stream().anyMatch(step -> step.change().name().equals(doubt.name()));
     }
 
     /** A rollback leaves gray releases as they are, so their clients do not get the old content. */
@@ -265,6 +307,7 @@ final class ConfigRollbackCli implements Callable<Integer> {
                                         .texts("lines", Words.english(lines(one))))
                 .message("unknown", plan.unknown())
                 .number("remaining", plan.remaining())
+                .flag("mayLackDeleted", plan.mayLackDeleted())
                 .texts(
                         "warnings",
                         plan.warnings().stream().map(one -> one.text().english()).toList());

@@ -3,7 +3,9 @@ package dev.pharos.server.cli.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.review.RollbackPlan;
 import dev.pharos.server.cli.config.CliNode.Result;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,7 +60,7 @@ final class ConfigRollbackCliTest {
         at.publish("day", "g", "newer", "1");
 
         assertThat(back("day", time, "").exits(1).out())
-                .contains("5 brought back, 31 changed, 1 removed", "-oops\n+a: 7", "add --apply");
+                .contains("5 to restore, 31 to change, 1 to remove", "-oops\n+a: 7", "add --apply");
         assertThat(back("day", time, " --brief --json").exits(1).out()).doesNotContain("oops");
         assertThat(fields("day", "c0")).startsWith("oops");
 
@@ -109,12 +111,40 @@ final class ConfigRollbackCliTest {
         at.publish("typo", "g", "a", "1");
         Instant time = mark();
         assertThat(back("typo", time, " a b").exits(2).err()).contains("history contain b");
-        back("tyop", time, "").exits(2);
+        assertThat(back("tyop", time, "").exits(2).err()).contains("Check its id");
+        assertThat(back("typo", time, " --user bbo").exits(2).err())
+                .contains("user bbo has changed none");
         back("typo", time, " --group h").exits(2);
         back("typo", time, " --user= --apply").exits(2);
         assertThat(back("typo", time.plusSeconds(3600), "").exits(2).err()).contains("in the past");
         assertThat(at.as("guest", "config rollback --namespace typo --to %", time).exits(2).out())
                 .isEmpty();
+    }
+
+    @Test
+    void doesNotCallAPlanCompleteThatMayLackDeletedConfigurations() {
+        for (boolean mayLack : List.of(false, true)) {
+            var plan =
+                    new RollbackPlan(
+                            Namespace.PUBLIC,
+                            Instant.EPOCH,
+                            List.of(),
+                            List.of(),
+                            0,
+                            mayLack,
+                            List.of());
+            assertThat(ConfigRollbackCli.isComplete(plan)).isEqualTo(!mayLack);
+        }
+    }
+
+    @Test
+    void doesNotSayNothingToChangeForATimeBeforeTheStoreBegan() throws IOException {
+        at.publish("", "g", "a", "1");
+        at.publish("", "g", "b", "1");
+        Result result =
+                at.as("ann", "config rollback --to %", Instant.now().minusSeconds(3600)).exits(1);
+        assertThat(result.out()).contains("no change can be planned");
+        assertThat(result.err()).contains("state of 2 configurations", "only the namespace public");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.codec;
 
+import dev.pharos.core.access.AccessState;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Subject;
 import java.nio.ByteBuffer;
@@ -89,6 +90,13 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
     /** Returns whether a snapshot part contains the password of a link. */
     public static boolean isLinkPassword(ByteBuffer part) {
         return kind(part) == LinkCodec.PASSWORD;
+    }
+
+    /** Returns whether a snapshot part belongs to the accounts or to the audit trail. */
+    public static boolean isAccess(ByteBuffer part) {
+        return STANDARD.find(codec -> codec.hasKind(kind(part)))
+                .filter(codec -> codec.subject().equals(AccessState.SUBJECT))
+                .isPresent();
     }
 
     /** Returns whether a snapshot part contains a hold. */

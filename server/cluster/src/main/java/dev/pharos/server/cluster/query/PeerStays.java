@@ -41,6 +41,7 @@ public final class PeerStays {
         return new Stay.Report(
                 io.int64(Stay.Report::nowMillis),
                 io.int64(Stay.Report::sinceMillis),
+                io.int64(Stay.Report::graySinceMillis),
                 io.list(Stay.Report::stays, PeerStays::stay),
                 io.list(Stay.Report::workingRoutes, Format.TEXT));
     }

@@ -135,7 +135,7 @@ public final class ClusterParsers {
                         Stay.End.LEFT,
                         3);
         var filter = new Stay.Filter(List.of(key), List.of("127.0.0.1"));
-        var report = new Stay.Report(5, 4, List.of(stay), List.of(stay.route()));
+        var report = new Stay.Report(5, 4, 3, List.of(stay), List.of(stay.route()));
         var query = PeerStays.STAYS;
         assertThat(query.answer().read(new ByteReader(query.answer().encode(report))))
                 .isEqualTo(report);

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.services;
 
+import dev.pharos.core.access.Restores;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.config.ContentMapping;
 import dev.pharos.core.hold.HoldState;
@@ -49,6 +50,8 @@ import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The application services that all client APIs share. */
 public record NodeServices(
@@ -149,9 +152,19 @@ public record NodeServices(
                                 configService.history(),
                                 components.retention().history(),
                                 components.retention().versions(),
-                                held.store()::beganMillis),
+                                () -> beginnings(held, accounts)),
                         log.database().isPresent()),
                 memory);
+    }
+
+    /** Returns the times at which the store has begun with empty or restored data. */
+    private static List<Long> beginnings(HeldConfigs held, AccountServices accounts) {
+        List<Long> times = new ArrayList<>(Restores.times(accounts.audit().accounts().view()));
+        long beganMillis = held.store().beganMillis();
+        if (beganMillis != StoreKnowledge.ESTABLISHED) {
+            times.add(beganMillis);
+        }
+        return times;
     }
 
     public McpService mcpServers() {

@@ -215,7 +215,7 @@ public record DatabaseStorage(
                                         () -> one.view().now().nodes().size(),
                                         one.membership()::levelOf))
                 .ifPresent(configs::exchange);
-        configs.reconnectOnServerChange(historyStore);
+        configs.keepInformed(historyStore);
         return configs;
     }
 }

@@ -9,8 +9,8 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.store.HistoryArchive;
 import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.WholeHistory;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -169,25 +168,23 @@ public record AuditService(
 
     /** Returns the rows in memory. A search by time also gets the older rows of a database. */
     private Stream<HistoryRow> rows(Period period) {
-        Optional<HistoryArchive> archive = configs.historyArchive();
-        if (archive.isEmpty() || period.equals(Period.ALWAYS)) {
+        if (configs.historyArchive().isEmpty() || period.equals(Period.ALWAYS)) {
             return configs.historyRows();
         }
-        TreeMap<Long, HistoryRow> rows = new TreeMap<>();
-        archive.get()
+        Deque<HistoryRow> rows = new ArrayDeque<>();
+        WholeHistory.of(configs)
                 .scan(
                         period.since().map(time -> time.toEpochMilli() - MARGIN_MILLIS).orElse(0L),
                         period.until()
                                 .map(time -> time.toEpochMilli() + MARGIN_MILLIS)
                                 .orElse(Long.MAX_VALUE),
                         row -> {
-                            rows.put(row.number(), row);
+                            rows.add(row);
                             if (rows.size() > ARCHIVED_MAX) {
-                                rows.pollFirstEntry();
+                                rows.removeFirst();
                             }
                         });
-        configs.historyRows().forEach(row -> rows.put(row.number(), row));
-        return rows.values().stream();
+        return rows.stream();
     }
 
     /** Returns the latest changes of one source that match the filter, newest first. */

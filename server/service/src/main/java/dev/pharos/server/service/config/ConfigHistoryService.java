@@ -1,5 +1,6 @@
 package dev.pharos.server.service.config;
 
+import dev.pharos.core.access.Action;
 import dev.pharos.core.config.ConfigCommand.PurgeHistory;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigView;
@@ -7,20 +8,19 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.core.model.Resource;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.store.HistoryArchive;
 import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.WholeHistory;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Reads the earlier versions of configurations, and removes old versions.
@@ -97,59 +98,48 @@ public record ConfigHistoryService(
         return Optional.ofNullable(found.get(key));
     }
 
-    /**
-     * Passes the rows in the archive and in memory to the consumer, oldest first. While the
-     * database is unreachable, only the rows in memory are passed.
-     */
+    /** Passes the rows of a configuration to the consumer, oldest first. */
     private void scan(Caller caller, ConfigKey key, Consumer<HistoryRow> consumer) {
-        Deque<HistoryRow> recent = new ArrayDeque<>(recentRows(caller, key).reversed());
-        Consumer<HistoryRow> merge =
-                archived -> {
-                    boolean isInMemory = false;
-                    while (!recent.isEmpty() && recent.element().number() <= archived.number()) {
-                        isInMemory = recent.element().number() == archived.number();
-                        consumer.accept(recent.remove());
-                    }
-                    if (!isInMemory) {
-                        consumer.accept(archived);
-                    }
-                };
-        scanIfReachable(archive -> archive.scan(key, merge));
-        recent.forEach(consumer);
+        log.access().requireRead(caller, key);
+        stateMachine.requireCaughtUp();
+        WholeHistory.orMemoryInOutage(stateMachine).scan(key, consumer);
     }
 
-    private void scanIfReachable(Consumer<HistoryArchive> scan) {
-        try {
-            stateMachine
-                    .historyArchive()
-                    .filter(_ -> stateMachine.catchUpStatus().incompleteReason().isEmpty())
-                    .ifPresent(scan);
-        } catch (FaultException e) {
-            // A finding already tells the operator that the database is unreachable.
-            if (!(e.fault() instanceof Fault.Unavailable)) {
-                throw e;
-            }
+    /**
+     * Throws a {@code Denied} fault if the caller may read nothing in a namespace. Call it before a
+     * scan of the namespace, which is expensive for a database.
+     */
+    public void requireSomeRead(Caller caller, Namespace namespace) {
+        stateMachine.requireCaughtUp();
+        Resource all = Resource.configs(namespace);
+        if (!log.access().permits(caller, Action.READ, all)) {
+            List<ConfigKey> keys =
+                    Stream.concat(
+                                    stateMachine.formal(namespace).byId().values().stream()
+                                            .map(Configuration::key),
+                                    stateMachine.historyRows().map(HistoryRow::key))
+                            .filter(key -> key.namespace().equals(namespace))
+                            .distinct()
+                            .toList();
+            var _ = log.access().readable(caller, all, keys, Resource::of);
         }
     }
 
     /**
-     * Returns the newest row of each main version in a namespace. It checks no permissions, and
-     * blocks the caller.
+     * Returns the newest row of each main version in a namespace. The caller must filter the rows
+     * by permission. Blocks the caller.
      */
-    public Collection<HistoryRow> newestRows(Namespace namespace) {
-        stateMachine.requireCaughtUp();
+    public Collection<HistoryRow> newestRows(Caller caller, Namespace namespace) {
+        requireSomeRead(caller, namespace);
         Map<ConfigKey, HistoryRow> newest = new HashMap<>();
-        Consumer<HistoryRow> keep =
-                row -> {
-                    if (row.gray().isEmpty() && row.key().namespace().equals(namespace)) {
-                        newest.merge(
-                                row.key(),
-                                row,
-                                BinaryOperator.maxBy(Comparator.comparingLong(HistoryRow::number)));
-                    }
-                };
-        stateMachine.historyRows().forEach(keep);
-        scanIfReachable(archive -> archive.scan(namespace, keep));
+        WholeHistory.orMemoryInOutage(stateMachine)
+                .scan(
+                        namespace,
+                        row -> {
+                            if (row.gray().isEmpty()) {
+                                newest.put(row.key(), row);
+                            }
+                        });
         return newest.values();
     }
 

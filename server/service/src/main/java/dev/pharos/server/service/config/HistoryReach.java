@@ -9,9 +9,10 @@ import dev.pharos.server.service.config.PastState.Unknown;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -21,14 +22,16 @@ import java.util.stream.Stream;
  * the limits, and from versions whose rows are missing. In doubt, it treats rows as removed.
  *
  * @param hasArchive whether the history is in a database, which removes rows only by their age
- * @param lost the period whose changes may have been lost with a former store
+ * @param lost the periods whose changes may have been lost with a former store
+ * @param firstMillis the earliest time whose state the store can know
  * @param retainedMillis the time from which the retention keeps all rows
  * @param versionsMax the number of rows that a data folder keeps for each configuration
  * @param completeMillis the time from which the limits of the whole history have removed no row
  */
 record HistoryReach(
         boolean hasArchive,
-        LostPeriod lost,
+        List<LostPeriod> lost,
+        long firstMillis,
         long retainedMillis,
         int versionsMax,
         long completeMillis) {
@@ -39,16 +42,26 @@ record HistoryReach(
      */
     record LostPeriod(long knownMillis, long beganMillis) {}
 
-    /** Examines the history in memory. Takes time in proportion to the number of rows. */
-    static HistoryReach of(PastStates states) {
+    /**
+     * Examines the history in memory. Takes time in proportion to the number of rows.
+     *
+     * @param oldestRowMillis the time of the oldest row that the caller has read, which may not be
+     *     in memory
+     */
+    static HistoryReach of(PastStates states, long oldestRowMillis) {
         ConfigHistoryService history = states.history();
         int versionsMax = states.versionsMax();
         ConfigStateMachine stored = history.stateMachine();
         long now = history.runtime().millis();
         long retained = now - states.retention().toMillis();
-        LostPeriod lost = lostPeriod(stored, states.beganMillis().getAsLong());
+        List<Long> beginnings = states.beginnings().get();
+        long[] stamps = stamps(stored);
+        List<LostPeriod> lost =
+                beginnings.stream().map(began -> lostPeriod(stored, stamps, began)).toList();
+        long oldestStamp = Math.min(oldestRowMillis, LongStream.of(stamps).min().orElse(now));
+        long firstMillis = beginnings.stream().reduce(oldestStamp + 1, Math::min);
         if (stored.historyArchive().isPresent()) {
-            return new HistoryReach(true, lost, retained, Integer.MAX_VALUE, 0);
+            return new HistoryReach(true, lost, firstMillis, retained, Integer.MAX_VALUE, 0);
         }
         Optional<HistoryRow> first =
                 stored.historyRows().min(Comparator.comparingLong(HistoryRow::number));
@@ -57,37 +70,60 @@ record HistoryReach(
                 first.filter(row -> row.number() == 1).isEmpty()
                         && history.log().mayHaveTrimmedHistory();
         long complete = mayBeTrimmed ? oldest : lastWithoutRow(stored, oldest, versionsMax);
-        return new HistoryReach(false, lost, retained, versionsMax, complete + 1);
+        return new HistoryReach(false, lost, firstMillis, retained, versionsMax, complete + 1);
     }
 
-    private static LostPeriod lostPeriod(ConfigStateMachine stored, long beganMillis) {
-        OptionalLong known =
-                Stream.of(
-                                stored.historyRows().map(HistoryRow::changed),
-                                formal(stored).map(Configuration::created),
-                                formal(stored).map(Configuration::modified))
-                        .flatMap(stamps -> stamps)
-                        .mapToLong(Configuration.AuditStamp::atMillis)
-                        .filter(millis -> millis < beganMillis)
-                        .max();
-        // A database that is older than the data folders has outlived them.
-        boolean hasSurvived = known.isPresent() && stored.historyArchive().isPresent();
-        return new LostPeriod(hasSurvived ? beganMillis : known.orElse(-1), beganMillis);
+    /** Returns the times of all changes that the memory knows. */
+    private static long[] stamps(ConfigStateMachine stored) {
+        return Stream.of(
+                        stored.historyRows().map(HistoryRow::changed),
+                        formal(stored).map(Configuration::created),
+                        formal(stored).map(Configuration::modified))
+                .flatMap(stamps -> stamps)
+                .mapToLong(Configuration.AuditStamp::atMillis)
+                .filter(millis -> millis > 0)
+                .toArray();
+    }
+
+    /** A database gets no exception, because nothing shows whether it comes from an older dump. */
+    private static LostPeriod lostPeriod(
+            ConfigStateMachine stored, long[] stamps, long beganMillis) {
+        // A database stores whole seconds, so a change just after the beginning may look older.
+        long limit =
+                stored.historyArchive().isPresent()
+                        ? beganMillis - beganMillis % 1_000
+                        : beganMillis;
+        return new LostPeriod(
+                LongStream.of(stamps).filter(millis -> millis < limit).max().orElse(-1),
+                beganMillis);
     }
 
     /** Returns a reason if no state is known at this time, because the data was lost later. */
     Optional<Unknown> lossAt(long millis) {
+        return lost.stream()
+                .filter(period -> millis > period.knownMillis() && millis < period.beganMillis())
+                .map(LostPeriod::beganMillis)
+                .max(Comparator.naturalOrder())
+                .map(HistoryReach::lostBefore);
+    }
+
+    private static Unknown lostBefore(long beganMillis) {
         // The time is rounded up, so that the operator can use it for the next rollback.
-        Phrase reason =
+        return new Unknown(
+                Cause.DATA_LOSS,
                 new Phrase(
                                 "the nodes started with empty or restored data at"
                                         + " {time}, and the history lacks the changes before that"
                                         + " start")
-                        .with(
-                                "time",
-                                Instant.ofEpochSecond(Math.ceilDiv(lost.beganMillis(), 1_000)));
-        return Optional.of(new Unknown(Cause.DATA_LOSS, reason))
-                .filter(_ -> millis > lost.knownMillis() && millis < lost.beganMillis());
+                        .with("time", Instant.ofEpochSecond(Math.ceilDiv(beganMillis, 1_000))));
+    }
+
+    private static Unknown tooEarly() {
+        return new Unknown(
+                Cause.DATA_LOSS,
+                new Phrase(
+                        "the store knows nothing from before that time, and may have"
+                                + " lost older data"));
     }
 
     private static Stream<Configuration> formal(ConfigStateMachine stored) {
@@ -123,7 +159,9 @@ record HistoryReach(
                                     "the history no longer reaches back to that time"
                                             + " (nacos.config.retention.days)")));
         }
-        return lossAt(millis).or(() -> Optional.of(trimmed()).filter(_ -> millis < completeMillis));
+        return lossAt(millis)
+                .or(() -> Optional.of(trimmed()).filter(_ -> millis < completeMillis))
+                .or(() -> Optional.of(tooEarly()).filter(_ -> millis < firstMillis));
     }
 
     /** Returns why changes of a configuration with this number of rows may be missing. */

@@ -5,17 +5,17 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.layout.InternalConfig;
-import dev.pharos.server.spi.store.HistoryArchive;
 import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.WholeHistory;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Reads from the history which state the configurations of a namespace had at a former time.
@@ -24,13 +24,13 @@ import java.util.function.LongSupplier;
  *
  * @param retention the age at which history rows are removed
  * @param versionsMax the number of rows that a data folder keeps for each configuration
- * @param beganMillis returns when the nodes started with empty or restored data, or 0
+ * @param beginnings returns the times at which the store has begun with empty or restored data
  */
 public record PastStates(
         ConfigHistoryService history,
         Duration retention,
         int versionsMax,
-        LongSupplier beganMillis) {
+        Supplier<List<Long>> beginnings) {
 
     /**
      * One configuration at the former time.
@@ -63,35 +63,26 @@ public record PastStates(
                 timelines.put(config.key(), new Timeline(atMillis, Optional.of(config)));
             }
         }
-        scan(
-                namespace,
-                only,
-                row ->
-                        timelines
-                                .computeIfAbsent(
-                                        row.key(), _ -> new Timeline(atMillis, Optional.empty()))
-                                .add(row));
-        HistoryReach reach = HistoryReach.of(this);
+        LongSummaryStatistics times = new LongSummaryStatistics();
+        Consumer<HistoryRow> add =
+                row -> {
+                    times.accept(row.changed().atMillis());
+                    timelines
+                            .computeIfAbsent(
+                                    row.key(), _ -> new Timeline(atMillis, Optional.empty()))
+                            .add(row);
+                };
+        WholeHistory whole = WholeHistory.of(stored);
+        if (only.isEmpty()) {
+            whole.scan(namespace, add);
+        } else {
+            only.forEach(key -> whole.scan(key, add));
+        }
+        HistoryReach reach = HistoryReach.of(this, times.getMin());
         List<Past> configs = new ArrayList<>();
         timelines.forEach(
                 (key, one) ->
                         configs.add(new Past(key, one.state(reach), one.users(), one.owner())));
         return new Found(configs, reach.gapSince(atMillis));
-    }
-
-    private void scan(Namespace namespace, List<ConfigKey> only, Consumer<HistoryRow> consumer) {
-        Optional<HistoryArchive> archive = history.stateMachine().historyArchive();
-        if (archive.isEmpty()) {
-            history.stateMachine()
-                    .historyRows()
-                    .filter(row -> row.key().namespace().equals(namespace))
-                    .filter(row -> only.isEmpty() || only.contains(row.key()))
-                    .sorted(Comparator.comparingLong(HistoryRow::number))
-                    .forEach(consumer);
-        } else if (only.isEmpty()) {
-            archive.get().scan(namespace, consumer);
-        } else {
-            only.forEach(key -> archive.get().scan(key, consumer));
-        }
     }
 }

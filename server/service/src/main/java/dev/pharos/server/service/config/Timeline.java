@@ -90,7 +90,7 @@ final class Timeline {
         if (firstSince.isEmpty()) {
             return current.isEmpty()
                     ? absent(new PastState.Unchanged())
-                    : held(
+                    : ifPublishedBefore(
                             reach,
                             current.get().modified().atMillis(),
                             current.get().content().md5(),
@@ -98,7 +98,7 @@ final class Timeline {
         }
         HistoryRow row = firstSince.get();
         if (row.operation() != Operation.INSERT) {
-            return held(
+            return ifPublishedBefore(
                     reach,
                     row.published().atMillis(),
                     row.md5(),
@@ -107,7 +107,10 @@ final class Timeline {
         return unlessGap(reach, absent(new PastState.Absent()));
     }
 
-    /** The last millisecond of a second counts as the end of that second. */
+    /**
+     * Returns whether a row with whole seconds cannot be ordered against the time. A time that ends
+     * in .999 counts as later than all rows of its second.
+     */
     private boolean isInSameSecond(HistoryRow row) {
         long stamp = row.changed().atMillis();
         return stamp % SECOND_MILLIS == 0 && atMillis + 1 < stamp + SECOND_MILLIS;
@@ -125,7 +128,8 @@ final class Timeline {
      *
      * @param publishedMillis the time of its publication, or 0 if a row of Nacos does not say it
      */
-    private PastState held(HistoryReach reach, long publishedMillis, String md5, PastState answer) {
+    private PastState ifPublishedBefore(
+            HistoryReach reach, long publishedMillis, String md5, PastState answer) {
         if (publishedMillis >= atMillis) {
             return reachesBack ? HistoryReach.bySql() : reach.missing(publishedMillis, rows);
         }

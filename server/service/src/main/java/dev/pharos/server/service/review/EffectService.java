@@ -139,6 +139,7 @@ public record EffectService(
     record Survey(
             Map<ConfigKey, List<Stay>> stays,
             long sinceMillis,
+            long graySinceMillis,
             Set<String> workingRoutes,
             List<String> silentNodes) {
         Receivers of(ConfigKey key) {
@@ -147,8 +148,10 @@ public record EffectService(
 
         /** Returns the effect of a running gray release, however late its clients have left. */
         Effect of(ConfigKey key, GrayRelease gray) {
-            return Effect.of(
-                    of(key), content -> isOf(gray, content), ChronoUnit.FOREVER.getDuration());
+            var all =
+                    new Receivers(
+                            stays.getOrDefault(key, List.of()), graySinceMillis, workingRoutes);
+            return Effect.of(all, content -> isOf(gray, content), ChronoUnit.FOREVER.getDuration());
         }
     }
 
@@ -204,14 +207,16 @@ public record EffectService(
         Map<ConfigKey, List<Stay>> stays = new TreeMap<>();
         Set<String> routes = new HashSet<>();
         long sinceMillis = 0;
+        long graySinceMillis = 0;
         for (Stay.Report report : answers.stream().flatMap(one -> one.value().stream()).toList()) {
             long shift = askedMillis - report.nowMillis();
             sinceMillis = Math.max(sinceMillis, report.sinceMillis() + shift);
+            graySinceMillis = Math.max(graySinceMillis, report.graySinceMillis() + shift);
             routes.addAll(report.workingRoutes());
             for (Stay stay : report.stays()) {
                 stays.computeIfAbsent(stay.key(), _ -> new ArrayList<>()).add(stay.shifted(shift));
             }
         }
-        return new Survey(stays, sinceMillis, routes, NodeAnswer.silent(answers));
+        return new Survey(stays, sinceMillis, graySinceMillis, routes, NodeAnswer.silent(answers));
     }
 }

@@ -59,7 +59,7 @@ public final class LostReceiversCheck {
     private final EffectService effects;
     private final ConfigStateMachine configs;
     private final Findings findings;
-    private List<ConfigKey> reported = List.of();
+    private List<Harm> reported = List.of();
 
     public LostReceiversCheck(EffectService effects, Findings findings) {
         this.effects = effects;
@@ -84,7 +84,7 @@ public final class LostReceiversCheck {
                                                 (ConfigKey key) -> -left.getOrDefault(key, 0))
                                         .thenComparing(Comparator.naturalOrder()));
         List<ConfigKey> keys =
-                Stream.concat(reported.stream(), mostLeftFirst)
+                Stream.concat(reported.stream().map(Harm::key), mostLeftFirst)
                         .distinct()
                         .limit(CONFIGS_MAX)
                         .toList();
@@ -92,12 +92,12 @@ public final class LostReceiversCheck {
             return;
         }
         EffectService.Survey survey = effects.survey(keys);
-        // The missing clients may be at a node that has not answered.
+        // A silent node may have the missing clients, or the evidence. So it changes no verdict.
         List<Harm> harms =
                 survey.silentNodes().isEmpty()
                         ? keys.stream().sorted().flatMap(key -> harms(key, survey.of(key))).toList()
-                        : List.of();
-        reported = harms.stream().map(Harm::key).distinct().toList();
+                        : reported.stream().filter(this::isCurrent).toList();
+        reported = harms;
         report(
                 FindingKind.RECEIVERS_LOST,
                 PLACE,
@@ -108,13 +108,29 @@ public final class LostReceiversCheck {
                 harms.stream().filter(one -> one.gray().isPresent()).toList());
     }
 
+    /** Returns whether the harmful content is still published, and the harm is still recent. */
+    private boolean isCurrent(Harm harm) {
+        Optional<ConfigView> view = configs.view(harm.key());
+        Stay last = harm.lost().getLast();
+        boolean isPublished =
+                harm.gray().isEmpty()
+                        ? mainMd5(view).equals(last.content().md5())
+                        : view.stream()
+                                .flatMap(one -> one.grays().stream())
+                                .anyMatch(gray -> EffectService.isOf(gray, last.content()));
+        return isPublished && effects.runtime().millis() - last.fromMillis() < REPORTED.toMillis();
+    }
+
+    private static String mainMd5(Optional<ConfigView> view) {
+        return view.flatMap(ConfigView::formal)
+                .map(one -> one.content().md5())
+                .orElse(ConfigContent.NO_MD5);
+    }
+
     /** Checks the contents that clients get now. A rollback therefore ends the finding. */
     private Stream<Harm> harms(ConfigKey key, Receivers all) {
         Optional<ConfigView> view = configs.view(key);
-        String md5 =
-                view.flatMap(ConfigView::formal)
-                        .map(one -> one.content().md5())
-                        .orElse(ConfigContent.NO_MD5);
+        String md5 = mainMd5(view);
         Optional<Harm> main =
                 all.contents().stream()
                         .filter(one -> one.gray().isEmpty() && one.md5().equals(md5))
@@ -165,15 +181,17 @@ public final class LostReceiversCheck {
                 kind.at(place)
                         .with("lost", first.lost().size())
                         .with("all", first.receivers())
-                        .with("count", harms.size())
                         .with("seconds", example.length().toSeconds());
+        List<ConfigKey> keys = harms.stream().map(Harm::key).distinct().toList();
         findings.report(
                 counted.with("name", first.key())
+                        .with("names", ConfigKey.briefPhrase(keys))
                         .with("address", example.client().ip())
                         .with("arguments", arguments(first))
                         .naming(
-                                List.of(Resource.of(first.key())),
+                                keys.stream().map(Resource::of).toList(),
                                 counted.with("name", Findings.HIDDEN)
+                                        .with("names", keys.size())
                                         .with("address", Findings.HIDDEN)
                                         .with(
                                                 "arguments",

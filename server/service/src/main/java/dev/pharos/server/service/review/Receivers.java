@@ -57,7 +57,10 @@ final class Receivers {
                 Comparator.comparingLong(Stay::fromMillis).thenComparing(one -> one.client().ip()));
     }
 
-    /** Gives each stay that has ended the longest unused reconnect with the same identity. */
+    /**
+     * Extends each ended stay by a reconnect of the same client. Each reconnect is used once, and
+     * the reconnect that ends last is used first.
+     */
     private void join(List<Stay> ofClient) {
         Comparator<Stay> lastEndFirst = Comparator.comparingLong(Stay::untilMillis).reversed();
         Deque<Stay> reconnects =
@@ -123,7 +126,7 @@ final class Receivers {
     }
 
     /**
-     * Like the other {@code losses}.
+     * Returns the receivers that have left within a time after they got the content.
      *
      * @param acceptsOtherContent whether a client that has started at another address with another
      *     content is a replacement too. A gray release may not select the addresses of a new

@@ -46,8 +46,11 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
     /** The clock of the caller may be ahead by this much. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
+    /** With more names, one scan of the namespace is cheaper than one query for each name. */
+    private static final int QUERIES_MAX = 100;
+
     /**
-     * The configurations to take back.
+     * The configurations to roll back.
      *
      * @param to the changes at this time and later are undone
      * @param user selects the configurations that this user has changed since that time
@@ -84,7 +87,7 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
      */
     public record Step(ConfigChange change, Past past, boolean hasGray) {}
 
-    /** A configuration that the plan does not take back, or takes back only in part. */
+    /** A configuration that the plan does not roll back, or rolls back only in part. */
     public record Doubt(ConfigKey key, Unknown why) {}
 
     /**
@@ -93,9 +96,15 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
      * @param steps the changes that fit into one change request
      * @param remaining the number of further changes. The next plan has them, after these steps are
      *     published.
+     * @param mayLackDeleted whether the history may lack configurations that were deleted since
+     *     that time
      */
     public record Plan(
-            List<Step> steps, List<Doubt> doubts, int remaining, List<Phrase> warnings) {}
+            List<Step> steps,
+            List<Doubt> doubts,
+            int remaining,
+            boolean mayLackDeleted,
+            List<Phrase> warnings) {}
 
     /** Plans the changes of the configurations that the caller may read. */
     public Plan plan(Caller caller, Selection selection) {
@@ -108,6 +117,7 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                     new Phrase("a time in the past; the clock of the node shows {time}")
                             .with("time", now.truncatedTo(ChronoUnit.SECONDS)));
         }
+        states.history().requireSomeRead(caller, selection.namespace());
         approved.catchUp();
         PastStates.Found found =
                 states.before(
@@ -122,18 +132,20 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                                 found.configs(),
                                 one -> Resource.of(one.key()));
         requireKnownNames(selection, readable);
+        Optional<Unknown> missing = found.gap().filter(_ -> selection.names().isEmpty());
+        if (missing.isEmpty()) {
+            selection.user().ifPresent(user -> requireKnownUser(selection, user, readable));
+        }
         Draft draft = new Draft();
-        found.gap()
-                .filter(_ -> selection.names().isEmpty())
-                .ifPresent(
-                        gap ->
-                                draft.warnings.add(
-                                        new Phrase(
-                                                        "configurations that were"
-                                                                + " deleted since that time may"
-                                                                + " be missing from this list,"
-                                                                + " because {reason}")
-                                                .with("reason", gap.reason())));
+        missing.ifPresent(
+                gap ->
+                        draft.warnings.add(
+                                new Phrase(
+                                                "configurations that were"
+                                                        + " deleted since that time may"
+                                                        + " be missing from this list,"
+                                                        + " because {reason}")
+                                        .with("reason", gap.reason())));
         for (List<Past> unit : units(readable)) {
             if (unit.stream()
                     .anyMatch(
@@ -144,7 +156,8 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
             }
         }
         selection.user().ifPresent(draft::warnAboutOthersThan);
-        return new Plan(draft.steps, draft.doubts, draft.remaining, draft.warnings);
+        return new Plan(
+                draft.steps, draft.doubts, draft.remaining, missing.isPresent(), draft.warnings);
     }
 
     /** Returns the keys if the selection names them, so that a database can use its index. */
@@ -165,7 +178,7 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
         boolean needsOthers =
                 keys.stream()
                         .anyMatch(key -> key.dataId().contains("/") || internal().mayBePart(key));
-        return needsOthers ? List.of() : keys;
+        return needsOthers || keys.size() > QUERIES_MAX ? List.of() : keys;
     }
 
     /** Refuses a mistyped name, which would otherwise look like "nothing has changed". */
@@ -178,7 +191,15 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                                         keys.stream()
                                                 .noneMatch(key -> Selection.isNamed(key, name)))
                         .findFirst()
-                        .or(() -> Optional.of("*").filter(_ -> keys.isEmpty()));
+                        .or(() -> selection.group().map(_ -> "*").filter(_ -> keys.isEmpty()));
+        if (unknown.isEmpty() && keys.isEmpty()) {
+            throw FaultException.failedPrecondition(
+                    Fault.Topic.NAMESPACE,
+                    selection.namespace().id(),
+                    new Phrase(
+                            "it has neither configurations nor a history. Check its id,"
+                                    + " and your permission to read it"));
+        }
         if (unknown.isPresent()) {
             throw FaultException.failedPrecondition(
                     Fault.Topic.NAMESPACE,
@@ -191,6 +212,20 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                                     "name",
                                     selection.group().map(group -> group + "/").orElse("")
                                             + unknown.get()));
+        }
+    }
+
+    /** Refuses a mistyped user, who would otherwise look like "nothing has changed". */
+    private static void requireKnownUser(Selection selection, String user, List<Past> known) {
+        if (known.stream().noneMatch(selection::selects)) {
+            throw FaultException.failedPrecondition(
+                    Fault.Topic.NAMESPACE,
+                    selection.namespace().id(),
+                    new Phrase(
+                                    "the user {user} has changed none of the selected"
+                                            + " configurations since that time. Check the name of"
+                                            + " the user")
+                            .with("user", user));
         }
     }
 
@@ -284,7 +319,7 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                             new Unknown(
                                     Cause.OLD_TABLES,
                                     new Phrase(
-                                            "only its content goes back, because tables"
+                                            "only its content is rolled back, because tables"
                                                     + " older than Nacos 2.5 do not record the"
                                                     + " type, the description and the tags"))));
         }
@@ -352,7 +387,8 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                                             new Phrase(
                                                             "{owner} stays as it is,"
                                                                     + " because its part {name}"
-                                                                    + " cannot go back: {reason}")
+                                                                    + " cannot be rolled back:"
+                                                                    + " {reason}")
                                                     .with("owner", owner.phrase())
                                                     .with("name", ConfigName.of(culprit.key()))
                                                     .with("reason", why.reason()))

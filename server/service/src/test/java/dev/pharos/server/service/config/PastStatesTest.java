@@ -27,6 +27,7 @@ import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.StateSettings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -63,9 +64,9 @@ final class PastStatesTest {
                     new AccessControl(() -> AccessView.EMPTY),
                     WriteGuard.NONE);
     private final ConfigHistoryService history = new ConfigHistoryService(runtime, log, stored);
-    private long beganMillis;
+    private final List<Long> beginnings = new ArrayList<>();
     private final PastStates states =
-            new PastStates(history, RETENTION, VERSIONS, () -> beganMillis);
+            new PastStates(history, RETENTION, VERSIONS, () -> beginnings);
 
     /** The clock starts at 0, which a history row uses for an unknown time. */
     @BeforeEach
@@ -116,6 +117,7 @@ final class PastStatesTest {
 
     @Test
     void doesNotRemoveAConfigurationWhoseDeletionWasTrimmed() {
+        beginnings.add(mark());
         publish("busy", "first");
         long time = mark();
         remove("busy");
@@ -147,7 +149,8 @@ final class PastStatesTest {
     @Test
     void doesNotRemoveWhatWasRecoveredIntoANewStore() {
         long beforeTheLoss = mark();
-        beganMillis = mark();
+        long beganMillis = mark();
+        beginnings.add(beganMillis);
         mark();
         publish("recovered", "1");
         assertThat(at(beforeTheLoss, "recovered")).isEqualTo("DATA_LOSS");
@@ -160,10 +163,37 @@ final class PastStatesTest {
         long inTheBackup = mark();
         publish("a", "2");
         long afterTheBackup = mark();
-        beganMillis = mark();
+        long beganMillis = mark();
+        beginnings.add(beganMillis);
         assertThat(at(afterTheBackup, "a")).isEqualTo("DATA_LOSS");
         assertThat(at(inTheBackup, "a")).isEqualTo("1");
         assertThat(at(beganMillis, "a")).isEqualTo("unchanged");
+    }
+
+    @Test
+    void remembersEachRestore() {
+        publish("a", "1");
+        long lost = mark();
+        beginnings.add(mark());
+        mark();
+        publish("a", "2");
+        long known = mark();
+        publish("a", "3");
+        beginnings.add(mark());
+        assertThat(at(lost, "a")).isEqualTo("DATA_LOSS");
+        assertThat(at(known, "a")).isEqualTo("2");
+    }
+
+    @Test
+    void removesNothingForATimeBeforeAllThatTheStoreKnows() {
+        long early = mark();
+        mark();
+        publish("recovered", "1");
+        long known = mark();
+        publish("new", "1");
+        assertThat(List.of(at(early, "recovered"), at(early, "new"))).containsOnly("DATA_LOSS");
+        assertThat(find(early).gap()).isPresent();
+        assertThat(at(known, "new")).isEqualTo("absent");
     }
 
     /** Lets time pass, and returns the time of the next change. */

@@ -4,6 +4,7 @@ import static dev.pharos.server.service.review.Fleet.CALLER;
 import static dev.pharos.server.service.review.Fleet.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.config.ConfigContent;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.stay.Visit;
 import dev.pharos.server.service.config.stay.Visit.Ending;
@@ -41,7 +42,7 @@ final class EffectTest {
         Finding finding = fleet.findings().getFirst();
         assertThat(finding.cause())
                 .startsWith("3 of 4 clients")
-                .contains("app.yaml", "10.0.0.1 disconnected 2 s after");
+                .contains("app.yaml", "10.0.0.1 disconnected 2 s after", "in this state: " + KEY);
         assertThat(finding.remedy())
                 .contains(
                         "pharos config rollback --namespace public --group g --to "
@@ -395,18 +396,82 @@ final class EffectTest {
         fleet.publish("fine");
         apps.forEach(App::die);
         apps.forEach(app -> app.reconnect(2));
-        for (int i = 0; i < 21_000; i++) {
-            Visit visit =
-                    fleet.stays(2)
-                            .open(
-                                    new Subscriber("poll-1", "10.2.0.1", 1, "", "app" + i),
-                                    "10.2.0.1");
-            visit.polls(CALLER, KEY, "md5", false);
-            visit.end(Ending.ANSWERED);
-        }
+        flood(2, 21_000, "md5");
 
         assertThat(fleet.stays(2).report(new Stay.Filter(List.of(KEY), List.of())).stays())
                 .hasSize(20_000);
         assertThat(fleet.newest().disconnected()).isZero();
+    }
+
+    @Test
+    void keepsAFindingWhileANodeIsSilentUntilTheContentIsReplaced() {
+        List<App> apps = fleet.start(3, false);
+        fleet.publish("bad");
+        apps.forEach(App::die);
+        fleet.pass(300);
+        fleet.silent.add(2);
+        fleet.pass(10);
+        assertThat(fleet.findings()).hasSize(1);
+        fleet.silent.clear();
+        fleet.pass(10);
+        assertThat(fleet.findings()).hasSize(1);
+
+        fleet.silent.add(2);
+        fleet.publish("good");
+        fleet.pass(10);
+        assertThat(fleet.findings()).isEmpty();
+    }
+
+    @Test
+    void endsAFindingAfterHalfAnHourWhileANodeIsSilent() {
+        List<App> apps = fleet.start(3, false);
+        fleet.publish("bad");
+        apps.forEach(App::die);
+        fleet.pass(300);
+        fleet.silent.add(2);
+        fleet.pass(26 * 60);
+        assertThat(fleet.findings()).isEmpty();
+    }
+
+    @Test
+    void keepsTheEvidenceAboutAGrayReleaseWhenOtherStaysFillTheLog() {
+        List<App> apps = fleet.start(3, false);
+        fleet.publishGray("bad", "10.0.0.1,10.0.0.2,10.0.0.3");
+        apps.get(0).die();
+        apps.get(1).die();
+        apps.get(1).reconnect(0);
+        fleet.pass(60);
+        for (int node = 0; node < 3; node++) {
+            flood(node, 21_000, "md5");
+        }
+        assertThat(fleet.gray().departures()).map(Departure::ip).containsExactly("10.0.0.1");
+
+        apps.get(2).die();
+        assertThat(fleet.gray().missing()).isEqualTo(2);
+    }
+
+    @Test
+    void limitsTheStaysOfGrayReleasesWithoutBlamingTheRelease() {
+        App canary = fleet.start(1, false).getFirst();
+        fleet.publishGray("fine", canary.ip);
+        canary.die();
+        canary.reconnect(2);
+        flood(2, 26_000, ConfigContent.of("fine", "", "").md5());
+
+        assertThat(fleet.stays(2).report(new Stay.Filter(List.of(KEY), List.of())).stays())
+                .hasSize(25_000);
+        assertThat(fleet.gray().disconnected()).isZero();
+    }
+
+    private void flood(int node, int count, String md5) {
+        for (int i = 0; i < count; i++) {
+            Visit visit =
+                    fleet.stays(node)
+                            .open(
+                                    new Subscriber("poll-1", "10.2.0.1", 1, "", "app" + i),
+                                    "10.2.0.1");
+            visit.polls(CALLER, KEY, md5, false);
+            visit.end(Ending.ANSWERED);
+        }
     }
 }

@@ -157,6 +157,7 @@ final class Fleet {
                 new Stay.Report(
                         own.nowMillis() + ahead,
                         own.sinceMillis() + ahead,
+                        own.graySinceMillis() + ahead,
                         own.stays().stream().map(one -> one.shifted(ahead)).toList(),
                         own.workingRoutes()));
     }

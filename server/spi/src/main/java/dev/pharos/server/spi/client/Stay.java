@@ -61,10 +61,16 @@ public record Stay(
      * The stays that one node knows. All times are on the monotonic clock of that node.
      *
      * @param sinceMillis the time before which the node may lack stays
+     * @param graySinceMillis the time before which the node may lack stays that have the content of
+     *     a running gray release
      * @param workingRoutes the proxies through which clients reach the node
      */
     public record Report(
-            long nowMillis, long sinceMillis, List<Stay> stays, List<String> workingRoutes) {}
+            long nowMillis,
+            long sinceMillis,
+            long graySinceMillis,
+            List<Stay> stays,
+            List<String> workingRoutes) {}
 
     /** Asks other nodes. The stage fails if the node is unreachable, or runs release 0.6.0. */
     public interface Peers {

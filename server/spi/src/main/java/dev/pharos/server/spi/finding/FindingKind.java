@@ -721,7 +721,7 @@ public enum FindingKind {
             "{lost} of {all} clients disappeared soon after they received a change of"
                     + " {name}, so the change may have broken them.\n"
                     + "For example, {address} disconnected {seconds} s after it received the"
-                    + " change. Configurations in this state: {count}",
+                    + " change. Configurations in this state: {names}",
             "check the logs of these applications. If the change is the cause, preview"
                     + " the rollback with `pharos config rollback {arguments}`, and then add"
                     + " --apply.\n"
@@ -735,7 +735,7 @@ public enum FindingKind {
             "{lost} of {all} clients disappeared soon after they received the gray"
                     + " release of {name}, so its content may have broken them.\n"
                     + "For example, {address} disconnected {seconds} s after it received the"
-                    + " change. Configurations in this state: {count}",
+                    + " change. Configurations in this state: {names}",
             "check the logs of these applications. If the gray release is the cause,"
                     + " stop it with `pharos config gray {arguments} --stop`.\n"
                     + "Pharos never stops a gray release by itself. This finding disappears when"

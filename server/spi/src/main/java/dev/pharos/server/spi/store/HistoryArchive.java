@@ -3,6 +3,8 @@ package dev.pharos.server.spi.store;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.server.spi.finding.FindingKind;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -22,4 +24,7 @@ public interface HistoryArchive {
 
     /** Passes the rows between two times to the consumer. Both times are inclusive. */
     void scan(long firstMillis, long lastMillis, Consumer<HistoryRow> consumer);
+
+    /** Returns the problem that the node reports about the database now. Never blocks or fails. */
+    Optional<FindingKind> outage();
 }

@@ -10,6 +10,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.PhrasedException;
+import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.spi.log.Freshness;
 import dev.pharos.server.spi.store.ClusterStore;
 import dev.pharos.server.spi.store.ContentStore;
@@ -119,8 +120,9 @@ public final class DatabaseLog implements DatabaseStore {
     }
 
     @Override
-    public void reconnectOnServerChange(DatabaseHistory history) {
+    public void keepInformed(DatabaseHistory history) {
         worker.onConnect(history::reconnect);
+        history.setOutages(() -> worker.status().finding().map(Finding::kind));
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.store.HistoryArchive;
 import dev.pharos.server.storage.DatabaseHistory;
 import dev.pharos.server.storage.StorageSettings;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,7 @@ public final class DatabaseHistoryStore implements DatabaseHistory, HistoryArchi
     private final UnaryOperator<Fault> named;
     private final Map<Integer, HikariDataSource> pools = new ConcurrentHashMap<>();
     private volatile int current;
+    private volatile Supplier<Optional<FindingKind>> outages = Optional::empty;
     private @Nullable HistoryTable table;
 
     /**
@@ -109,6 +112,16 @@ public final class DatabaseHistoryStore implements DatabaseHistory, HistoryArchi
                     table(session).scan(session, firstMillis, lastMillis, consumer);
                     return firstMillis;
                 });
+    }
+
+    @Override
+    public Optional<FindingKind> outage() {
+        return outages.get();
+    }
+
+    @Override
+    public void setOutages(Supplier<Optional<FindingKind>> outages) {
+        this.outages = outages;
     }
 
     private <T> T read(Session.Task<T> query) {

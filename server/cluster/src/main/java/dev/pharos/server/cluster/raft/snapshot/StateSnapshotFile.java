@@ -1,5 +1,7 @@
 package dev.pharos.server.cluster.raft.snapshot;
 
+import dev.pharos.core.access.AccessState;
+import dev.pharos.core.access.AccessView;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.StateSnapshotCodec;
@@ -8,9 +10,11 @@ import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** The snapshot file that contains the in-memory part of the durable state. */
 public record StateSnapshotFile(Path file, Subjects subjects) {
@@ -56,6 +60,39 @@ public record StateSnapshotFile(Path file, Subjects subjects) {
     /** Writes a copy without the parts that match. The caller must sync the copy to disk. */
     public void copyWithout(Predicate<ByteBuffer> isLeftOut, Path to) throws IOException {
         new ChecksummedFile(to, KIND).write(parts -> read(part -> copy(part, isLeftOut, parts)));
+    }
+
+    /** Works like {@link #copyWithout}, and also changes the accounts and the audit trail. */
+    public void copyChanged(
+            Predicate<ByteBuffer> isLeftOut, UnaryOperator<AccessView> change, Path to)
+            throws IOException {
+        var accounts = new StateSnapshotCodec.SnapshotBuilder(subjects);
+        read(
+                part -> {
+                    if (Subjects.isAccess(part) && !isLeftOut.test(part)) {
+                        accounts.add(part);
+                    }
+                });
+        StateSnapshot old = accounts.snapshot();
+        var changed =
+                new StateSnapshot(
+                        old.configs(),
+                        old.services(),
+                        Map.of(AccessState.SUBJECT, change.apply(old.access())),
+                        old.level());
+        new ChecksummedFile(to, KIND)
+                .write(
+                        parts -> {
+                            read(part -> copy(part, isLeftOut.or(Subjects::isAccess), parts));
+                            StateSnapshotCodec.write(
+                                    changed,
+                                    subjects,
+                                    part ->
+                                            copy(
+                                                    ByteBuffer.wrap(part),
+                                                    one -> !Subjects.isAccess(one),
+                                                    parts));
+                        });
     }
 
     private static void copy(

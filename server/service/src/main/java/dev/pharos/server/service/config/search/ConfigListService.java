@@ -67,7 +67,7 @@ public record ConfigListService(
     public List<HistoryRow> findDeleted(Caller caller, Filter filter) {
         Predicate<ConfigKey> keys = keys(filter);
         List<HistoryRow> removals =
-                configs.history().newestRows(filter.namespace()).stream()
+                configs.history().newestRows(caller, filter.namespace()).stream()
                         .filter(
                                 row ->
                                         keys.test(row.key())

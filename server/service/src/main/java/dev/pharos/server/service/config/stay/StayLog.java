@@ -4,6 +4,7 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigReader;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.ConfigView.SelectedVersion;
+import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.spi.Caller;
@@ -13,6 +14,7 @@ import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -24,7 +26,6 @@ import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,11 @@ import org.jspecify.annotations.Nullable;
  * configurations that have a gray release or have changed recently, so the requests for all other
  * configurations take no lock.
  *
- * <p>The class is thread-safe and never blocks.
+ * <p>The stays of running gray releases outlive that limit, up to {@value #GRAY_STAYS_MAX} of them.
+ * Otherwise one large change would erase the evidence against a gray release.
+ *
+ * <p>The class is thread-safe. Event loops take its lock, so a query only copies references under
+ * the lock.
  */
 public final class StayLog {
     /** A client that gets a content later than this after its publication is not a receiver. */
@@ -42,6 +47,7 @@ public final class StayLog {
     public static final Duration FOLLOWED = Duration.ofMinutes(40);
 
     static final int STAYS_MAX = 20_000;
+    static final int GRAY_STAYS_MAX = 5_000;
 
     /** The time by which a client's new connection may precede the end of its old connection. */
     private static final long OVERLAP_MILLIS = 5_000;
@@ -53,8 +59,8 @@ public final class StayLog {
         private final Stay.Content content;
         private final Stay.Start start;
         private final long fromMillis;
-        private Visit visit;
-        private OptionalLong releasedMillis = OptionalLong.empty();
+        private volatile Visit visit;
+        private volatile OptionalLong releasedMillis = OptionalLong.empty();
 
         Entry(
                 Followed config,
@@ -73,7 +79,7 @@ public final class StayLog {
     /** The stays for one configuration. */
     private static final class Followed {
         private final ConfigKey key;
-        private final Deque<Entry> entries = new ArrayDeque<>(2);
+        private final Set<Entry> entries = LinkedHashSet.newLinkedHashSet(2);
         private final Map<Visit, Entry> byVisit = new HashMap<>();
 
         /** The stays of the long-polling clients that have no poll at this node now. */
@@ -96,8 +102,13 @@ public final class StayLog {
     private final BiPredicate<Caller, ConfigKey> mayRead;
     private final Routes routes = new Routes();
     private final Deque<Entry> oldestFirst = new ArrayDeque<>();
+
+    /** The stays of gray releases that are older than all stays in {@link #oldestFirst}. */
+    private final Deque<Entry> keptForGrays = new ArrayDeque<>();
+
     private final Map<ConfigKey, Followed> followed = new HashMap<>();
     private long sinceMillis;
+    private long graySinceMillis;
     private volatile long lastEndMillis = Long.MIN_VALUE;
 
     public StayLog(
@@ -108,6 +119,7 @@ public final class StayLog {
         this.configs = configs;
         this.mayRead = mayRead;
         this.sinceMillis = runtime.steadyMillis();
+        this.graySinceMillis = sinceMillis;
     }
 
     /** Begins the visit of a gRPC connection or of a long poll, which comes from this address. */
@@ -122,28 +134,39 @@ public final class StayLog {
 
     /** Returns the matching stays. */
     public Stay.Report report(Stay.Filter filter) {
-        long nowMillis = nowMillis();
-        List<String> working = routes.working(nowMillis);
         Set<ConfigKey> keys = Set.copyOf(filter.keys());
         Set<String> ips = Set.copyOf(filter.ips());
-        synchronized (this) {
-            Stream<Entry> found =
-                    ips.isEmpty()
-                            ? keys.stream()
-                                    .map(followed::get)
-                                    .filter(Objects::nonNull)
-                                    .flatMap(config -> config.entries.stream())
-                            : oldestFirst.stream()
-                                    .filter(
-                                            one ->
-                                                    keys.contains(one.config.key)
-                                                            || ips.contains(one.visit.client.ip()));
-            return new Stay.Report(
-                    nowMillis,
-                    sinceMillis,
-                    found.map(one -> stay(one, nowMillis)).toList(),
-                    working);
-        }
+        Copy copy = ips.isEmpty() ? copyOf(keys) : copyAll();
+        long nowMillis = nowMillis();
+        return new Stay.Report(
+                nowMillis,
+                copy.sinceMillis(),
+                copy.graySinceMillis(),
+                copy.entries().stream()
+                        .filter(
+                                one ->
+                                        keys.contains(one.config.key)
+                                                || ips.contains(one.visit.client.ip()))
+                        .map(one -> stay(one, nowMillis))
+                        .toList(),
+                routes.working(nowMillis));
+    }
+
+    private record Copy(List<Entry> entries, long sinceMillis, long graySinceMillis) {}
+
+    private synchronized Copy copyAll() {
+        List<Entry> all = new ArrayList<>(keptForGrays);
+        all.addAll(oldestFirst);
+        return new Copy(all, sinceMillis, graySinceMillis);
+    }
+
+    private synchronized Copy copyOf(Set<ConfigKey> keys) {
+        List<Entry> found = new ArrayList<>();
+        keys.stream()
+                .map(followed::get)
+                .filter(Objects::nonNull)
+                .forEach(config -> found.addAll(config.entries));
+        return new Copy(found, sinceMillis, graySinceMillis);
     }
 
     /**
@@ -154,15 +177,10 @@ public final class StayLog {
         long earliestMillis = nowMillis - time.toMillis();
         Map<ConfigKey, Integer> counts = new HashMap<>();
         if (lastEndMillis >= earliestMillis) {
-            synchronized (this) {
-                for (Entry entry : oldestFirst) {
-                    if (entry.visit
-                                    .ended()
-                                    .filter(end -> end.atMillis() >= earliestMillis)
-                                    .isPresent()
-                            && stay(entry, nowMillis).hasLeft()) {
-                        counts.merge(entry.config.key, 1, Integer::sum);
-                    }
+            for (Entry entry : copyAll().entries()) {
+                if (entry.visit.ended().filter(end -> end.atMillis() >= earliestMillis).isPresent()
+                        && stay(entry, nowMillis).hasLeft()) {
+                    counts.merge(entry.config.key, 1, Integer::sum);
                 }
             }
         }
@@ -264,7 +282,8 @@ public final class StayLog {
         Followed config = followed.get(key);
         SequencedSet<Entry> away = config == null ? null : config.away.get(visit.client);
         Entry last = away == null ? null : away.getLast();
-        // A running client also says "first" when it adds a listener, but it has not been gone.
+        // A running client also marks a poll as its first when it adds a listener. That is not a
+        // restart.
         if (isFirst && (last == null || stay(last, nowMillis()).hasLeft())) {
             Stay.Content due = contentFor(key, ConfigReader.at(visit.client.ip()));
             add(
@@ -334,7 +353,7 @@ public final class StayLog {
     private void add(Visit visit, ConfigKey key, Stay.Content content, Stay.Start start) {
         release(visit, key);
         if (oldestFirst.size() == STAYS_MAX) {
-            forget(oldestFirst.removeFirst());
+            evict(oldestFirst.removeFirst());
         }
         Followed config = followed.computeIfAbsent(key, Followed::new);
         Entry entry = new Entry(config, visit, content, start, nowMillis());
@@ -344,9 +363,30 @@ public final class StayLog {
         visit.isRecorded = true;
     }
 
+    private void evict(Entry oldest) {
+        List<GrayRelease> grays =
+                configs.view(oldest.config.key).map(ConfigView::grays).orElse(List.of());
+        if (grays.stream().noneMatch(gray -> gray.content().md5().equals(oldest.content.md5()))) {
+            // A client that has started outside a gray release may replace a kept receiver.
+            if (!grays.isEmpty() && oldest.start == Stay.Start.STARTED) {
+                sinceMillis = Math.max(sinceMillis, oldest.fromMillis + OVERLAP_MILLIS);
+            }
+            forget(oldest);
+            return;
+        }
+        keptForGrays.add(oldest);
+        if (keptForGrays.size() > GRAY_STAYS_MAX) {
+            Entry dropped = keptForGrays.removeFirst();
+            forget(dropped);
+            if (dropped.start == Stay.Start.CONTINUED) {
+                graySinceMillis = dropped.fromMillis + OVERLAP_MILLIS;
+            }
+        }
+    }
+
     private void forget(Entry oldest) {
         Followed config = oldest.config;
-        config.entries.removeFirst();
+        config.entries.remove(oldest);
         config.byVisit.remove(oldest.visit, oldest);
         config.removeAway(oldest);
         if (config.entries.isEmpty()) {
@@ -354,7 +394,7 @@ public final class StayLog {
         }
         // Only a reconnect can prove that a client which has left another node is still there.
         if (oldest.start == Stay.Start.CONTINUED) {
-            sinceMillis = oldest.fromMillis + OVERLAP_MILLIS;
+            sinceMillis = Math.max(sinceMillis, oldest.fromMillis + OVERLAP_MILLIS);
         }
     }
 }
