@@ -38,6 +38,7 @@ final class ManualTest {
                     "docs/security.md",
                     "docs/changes.md",
                     "docs/backup.md",
+                    "docs/undo.md",
                     "docs/upgrade.md",
                     "docs/cluster.md",
                     "docs/restart.md",
