@@ -222,7 +222,7 @@ final class OpsSchemasTest {
         long modified =
                 at(call("GET /config/versions", CONFIG), "data")
                         .objects("pageItems")
-                        .getLast()
+                        .getFirst()
                         .number("at", 0);
         call("GET /config/rollback", CONFIG + "&to=" + Instant.ofEpochMilli(modified));
         call("GET /lock/list", "");
