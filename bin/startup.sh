@@ -31,7 +31,7 @@ environment
   JVM_XMS JVM_XMX JVM_XMN            heap sizes (default of JVM_XMX: a quarter of this machine's or
                                      container's memory, at least 256m)
   JAVA_OPT JAVA_OPTS JAVA_OPT_EXT    further flags for the JVM
-  MODE, NACOS_SERVERS, ...           variables of Nacos' container image, see docs/settings.md
+  MODE, NACOS_SERVERS, ...           variables of Nacos' container image, see docs/reference/settings.md
 TEXT
 }
 

@@ -14,12 +14,12 @@ replicas: 3
 # HTTP. gRPC is 1000 above, and the port for other nodes 1000 below. Choose it before the first start.
 # A network policy or a mesh must let clients reach HTTP and gRPC, and let the pods reach DNS and all
 # three ports of each other, even while they are not ready. A mesh must forward gRPC and the port for
-# other nodes as plain TCP. See "Use a network policy or a service mesh" in docs/containers.md.
+# other nodes as plain TCP. See "Use a network policy or a service mesh" in docs/reference/containers.md.
 port: 8848
 contextPath: /nacos
 clusterDomain: cluster.local
 
-# Any keys of docs/settings.md, such as nacos.core.auth.enabled: true. They go into a ConfigMap, so
+# Any keys of docs/reference/settings.md, such as nacos.core.auth.enabled: true. They go into a ConfigMap, so
 # give secret ones as variables from a Secret. A change restarts the nodes one after the other.
 # With --set, escape the dots: --set 'settings.nacos\.core\.auth\.enabled=true'
 settings: {}

@@ -185,9 +185,11 @@ final class ExamplesClientIT {
                         .replace("pharos.example.com:8848", address);
     }
 
-    /** Returns all that matches in {@code docs/clients.md}, as one line. */
+    /** Returns all that matches in the two pages about clients, as one line. */
     private static String documented(String pattern) throws IOException {
-        String page = Files.readString(Repository.top().resolve("docs/clients.md"));
+        String page =
+                Files.readString(Repository.top().resolve("docs/clients.md"))
+                        + Files.readString(Repository.top().resolve("docs/reference/clients.md"));
         String found =
                 Pattern.compile(pattern)
                         .matcher(page)

@@ -55,7 +55,8 @@ final class DeployTest {
                 "deploy/compose/three-nodes-mysql.yaml",
                 "deploy/compose/three-nodes-postgresql.yaml",
                 "deploy/helm/pharos/Chart.yaml",
-                "docs/containers.md"
+                "docs/containers.md",
+                "docs/reference/containers.md"
             })
     void namesTheVersionOfThePom(String file) throws Exception {
         String version =

@@ -223,11 +223,12 @@ final class DistributionTest {
         assertThat(folder.resolve("README.md"))
                 .content()
                 .contains("sh bin/startup.sh -m standalone");
-        assertThat(folder.resolve("docs/settings.md")).content().startsWith("# Settings");
-        assertThat(folder.resolve("docs/endpoints.md")).isNotEmptyFile();
+        assertThat(folder.resolve("docs/reference/settings.md")).content().startsWith("# Settings");
+        assertThat(folder.resolve("docs/reference/endpoints.md")).isNotEmptyFile();
         assertThat(folder.resolve("deploy/pharos.service")).isNotEmptyFile();
-        try (Stream<Path> documents = Files.list(folder.resolve("docs"))) {
-            for (Path document : documents.filter(Files::isRegularFile).toList()) {
+        try (Stream<Path> documents = Files.walk(folder.resolve("docs"))) {
+            for (Path document :
+                    documents.filter(file -> file.toString().endsWith(".md")).toList()) {
                 LINK.matcher(Files.readString(document))
                         .results()
                         .forEach(

@@ -30,7 +30,7 @@ final class ManualTest {
             List.of(
                     "docs/install.md",
                     "docs/troubleshooting.md",
-                    "docs/reference.md",
+                    "docs/reference/switches.md",
                     "docs/mcp.md");
     static final List<String> LONG =
             List.of(

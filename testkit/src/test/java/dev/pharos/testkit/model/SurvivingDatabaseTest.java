@@ -130,7 +130,7 @@ final class SurvivingDatabaseTest {
         awaitFinding(node, "safeguard-not-stored", true);
         server.run(
                 "nacos_2_5",
-                Files.readAllLines(Path.of("..", "docs", "database.md")).stream()
+                Files.readAllLines(Path.of("..", "docs", "reference", "database.md")).stream()
                         .filter(line -> line.contains("CREATE TABLE pharos_safeguard"))
                         .findFirst()
                         .orElseThrow());

@@ -3,15 +3,18 @@ package dev.pharos.testkit.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +23,7 @@ final class DocumentLinksTest {
     private static final Pattern LINK = Pattern.compile("\\[[^\\]\\n]*\\]\\(([^)\\s]+)\\)");
     private static final Pattern CODE =
             Pattern.compile("^```.*?^```|`[^`\\n]*`", Pattern.DOTALL | Pattern.MULTILINE);
+    private static final Pattern PAGE = Pattern.compile("docs/[\\w/-]+\\.md\\b");
     private static final Pattern HEADING = Pattern.compile("^#{1,6} +(.*)$", Pattern.MULTILINE);
 
     @Test
@@ -31,6 +35,31 @@ final class DocumentLinksTest {
             }
         }
         assertThat(broken).as("links to a missing file or heading").isEmpty();
+    }
+
+    /** Messages, alerts, scripts and comments name a page by its path from the top. */
+    @Test
+    void pagesThatTheProductNamesExist() throws IOException {
+        List<String> missing = new ArrayList<>();
+        for (String folder : List.of("bin", "conf", "console/src", "deploy", "server")) {
+            try (Stream<Path> files = Files.walk(Repository.top().resolve(folder))) {
+                for (Path file : files.filter(DocumentLinksTest::isProductFile).toList()) {
+                    PAGE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                            .results()
+                            .map(MatchResult::group)
+                            .filter(page -> !Files.exists(Repository.top().resolve(page)))
+                            .forEach(page -> missing.add(file + ": " + page));
+                }
+            }
+        }
+        assertThat(missing).isEmpty();
+    }
+
+    private static boolean isProductFile(Path file) {
+        String path = Repository.top().relativize(file).toString();
+        return Files.isRegularFile(file)
+                && !path.contains("/target/")
+                && !path.contains("/src/test/");
     }
 
     @Test

@@ -20,18 +20,25 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that the Chinese manual follows the English task pages. */
+/** Checks that the Chinese manual follows the English pages. */
 final class TranslationTest {
     private static final Path ENGLISH = Repository.top().resolve("docs");
     private static final Path CHINESE = ENGLISH.resolve("zh-CN");
     private static final Set<String> ENGLISH_ONLY =
             Set.of(
                     "architecture.md",
-                    "endpoints.md",
-                    "performance.md",
-                    "reference.md",
-                    "reliability.md",
-                    "settings.md");
+                    "reference/endpoints.md",
+                    "reference/events.md",
+                    "reference/exit-codes.md",
+                    "reference/files.md",
+                    "reference/http.md",
+                    "reference/limits.md",
+                    "reference/memory.md",
+                    "reference/performance.md",
+                    "reference/reliability.md",
+                    "reference/settings.md",
+                    "reference/switches.md",
+                    "reference/zip-files.md");
 
     /** Matches a fenced block, or one line of an indented block. */
     private static final Pattern CODE =
@@ -66,8 +73,11 @@ final class TranslationTest {
     @MethodSource("translations")
     void translationIsUpToDate(String page) throws Exception {
         String line =
-                "<!-- translated from ../%s, hash %s -->"
-                        .formatted(page, hash(ENGLISH.resolve(page)));
+                "<!-- translated from %s%s, hash %s -->"
+                        .formatted(
+                                page.contains("/") ? "../../" : "../",
+                                page,
+                                hash(ENGLISH.resolve(page)));
         assertThat(read(CHINESE.resolve(page)))
                 .withFailMessage(
                         "docs/%s has changed. Make the same change in docs/zh-CN/%s, and then"
@@ -104,7 +114,8 @@ final class TranslationTest {
     }
 
     private static List<String> pages(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files =
+                Stream.concat(Files.list(folder), Files.list(folder.resolve("reference")))) {
             return files.map(file -> folder.relativize(file).toString())
                     .filter(name -> name.endsWith(".md"))
                     .sorted()

@@ -259,7 +259,7 @@ public record LoadedSettings(
                     settingNames
                             .nearest(written)
                             .map(near -> DID_YOU_MEAN.with("name", near))
-                            .orElse(new Phrase(" (docs/settings.md lists all settings)"));
+                            .orElse(new Phrase(" (docs/reference/settings.md lists all settings)"));
             throw new SettingException(
                     new Phrase("{name}: unknown setting, {place}{hint}")
                             .with("name", written)
@@ -295,7 +295,8 @@ public record LoadedSettings(
 
     private static Phrase unknownVariable(String variable) {
         return new Phrase(
-                        "{variable}: unknown variable in the environment (docs/settings.md lists"
+                        "{variable}: unknown variable in the environment"
+                                + " (docs/reference/settings.md lists"
                                 + " all settings)")
                 .with("variable", variable);
     }

@@ -239,7 +239,8 @@ final class LoadedSettingsTest {
                                 + " pharos.push.window-min?)");
         assertThatThrownBy(() -> read(file(Map.of("pharos.colour", "blue"))))
                 .hasMessage(
-                        "pharos.colour: unknown setting, in a file (docs/settings.md lists all"
+                        "pharos.colour: unknown setting, in a file"
+                                + " (docs/reference/settings.md lists all"
                                 + " settings)");
     }
 
@@ -259,7 +260,7 @@ final class LoadedSettingsTest {
                                 + " server.port?)");
         assertThatThrownBy(() -> read(commandLine("port"))).hasMessageContaining("server.port?");
         assertThatThrownBy(() -> read(commandLine("pharos.colour")))
-                .hasMessageContaining("(docs/settings.md lists all settings)");
+                .hasMessageContaining("(docs/reference/settings.md lists all settings)");
         assertThat(read(commandLine("nacos.core.protocol.raft.data")).ignored()).hasSize(1);
         assertThat(read(commandLine("foo.bar")).ignored()).containsExactly("foo.bar");
         String ofNacos = "nacos.core.auth.caching.enabled"; // similar to a setting that has effect
@@ -323,7 +324,8 @@ final class LoadedSettingsTest {
         assertThat(loaded.notes())
                 .map(Phrase::english)
                 .containsExactly(
-                        "PHAROS_COLOUR: unknown variable in the environment (docs/settings.md"
+                        "PHAROS_COLOUR: unknown variable in the environment"
+                                + " (docs/reference/settings.md"
                                 + " lists all settings)");
         for (String platform :
                 List.of(

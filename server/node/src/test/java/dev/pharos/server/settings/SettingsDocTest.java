@@ -15,7 +15,7 @@ final class SettingsDocTest {
 
     @Test
     void documentMatchesTheDeclarations() throws IOException {
-        compare(TOP.resolve("docs/settings.md"), SettingsText.document());
+        compare(TOP.resolve("docs/reference/settings.md"), SettingsText.document());
     }
 
     @Test

@@ -122,7 +122,7 @@ final class SettingsText {
             | `db.url.N` | This is a database address, such as \
             `jdbc:mysql://127.0.0.1:3306/nacos?connectTimeout=1000&socketTimeout=3000`. You can \
             use the parameters of MySQL's driver. PostgreSQL has \
-            [its own URLs](postgresql.md). The log lists the parameters that have no \
+            [its own URLs](database.md). The log lists the parameters that have no \
             effect. |
             | `db.user`, `db.password` | This account is used for all addresses. To use another \
             account for one address, set `db.user.N` and `db.password.N`. |
@@ -135,7 +135,7 @@ final class SettingsText {
             too. You can also write `db.url[0]` instead of `db.url.0`.
 
             If `db.url.0` is not set, the variables of the Nacos container image
-            [configure and select the database](mysql.md#set-up-the-database):
+            [configure and select the database](../mysql.md#set-up-the-database):
 
             - `MYSQL_SERVICE_HOST`, `_PORT` (3306), `_DB_NAME`, `_DB_PARAM`, `_USER` and `_PASSWORD`
             - `MYSQL_MASTER_SERVICE_*` and `MYSQL_SLAVE_SERVICE_*`, from older images
@@ -176,7 +176,7 @@ final class SettingsText {
             `NACOS_DEBUG`, `JAVA_OPT`, `JAVA_OPTS`, `JAVA_OPT_EXT` and `JAVA_HOME`. You can list
             the nodes of a cluster in `NACOS_SERVERS` or `MEMBER_LIST` instead of in
             `conf/cluster.conf`. The variables of Nacos' Helm chart also
-            [give a node list and open the console port](takeover.md#use-the-helm-chart-of-nacos).
+            [give a node list and open the console port](../takeover.md#use-the-helm-chart-of-nacos).
 
             You can set every setting on this page as an environment variable. The other names of a
             setting work too, such as `NACOS_APPLICATION_PORT`, `NACOS_SERVER_IP` and
@@ -188,7 +188,7 @@ final class SettingsText {
     private static final String SAMPLE_HEAD =
             """
             # Settings of a node with their defaults. Remove the '#' to change one.
-            # Generated; docs/settings.md describes the other places where settings can be made.
+            # Generated; docs/reference/settings.md describes the other places where settings can be made.
             # A file of Nacos can be used unchanged: the log lists the settings without effect here.
             """;
 
@@ -198,7 +198,7 @@ final class SettingsText {
 
     private SettingsText() {}
 
-    /** Returns {@code docs/settings.md}. */
+    /** Returns {@code docs/reference/settings.md}. */
     static String document() {
         StringBuilder text = new StringBuilder(HEAD);
         text.append(table(COMMON.stream().map(SettingsText::declarationOf).toList()))

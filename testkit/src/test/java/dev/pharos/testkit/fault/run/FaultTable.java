@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Adds up the rounds of a run in a table, whose columns {@code docs/reliability.md} explains. The
+ * Adds up the rounds of a run in a table, whose columns {@code testkit/FAULTS.md} explains. The
  * table shows no median, because most faults occur too rarely.
  */
 final class FaultTable {

@@ -78,7 +78,7 @@ final class PlantedBugFaultIT {
     void namesAMethodOrSettingThatExists(Promise promise) throws Exception {
         Bug bug = bugAgainst(promise);
         if (bug.isSetting()) {
-            assertThat(Repository.top().resolve("docs/settings.md"))
+            assertThat(Repository.top().resolve("docs/reference/settings.md"))
                     .content()
                     .contains("\n| `" + bug.change.split("=")[0] + "` |");
             return;

@@ -1,6 +1,6 @@
 package dev.pharos.testkit.fault.run;
 
-/** Promises that a run judges; {@code docs/reliability.md} has their words. */
+/** Promises that a run judges; {@code docs/reference/reliability.md} has their words. */
 enum Promise {
     DURABLE,
     NO_FALSE_ABSENCE,

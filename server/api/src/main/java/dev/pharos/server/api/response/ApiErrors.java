@@ -212,7 +212,9 @@ public final class ApiErrors implements ErrorResponder {
                             "Not Implemented",
                             "no such api:" + call.method() + ":" + call.path());
             case AUTH_V1, OTHER_V1 -> {
-                String reason = "no endpoint has this path (docs/endpoints.md lists all endpoints)";
+                String reason =
+                        "no endpoint has this path (docs/reference/endpoints.md lists"
+                                + " all endpoints)";
                 yield ConfigResponses.asJson(page(call, 404, "Not Found", reason));
             }
             case ENVELOPE -> {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * and would keep polling without reporting an error.
  */
 public record UnsupportedPaths(String feature, List<String> prefixes) implements ErrorResponder {
-    /** All unsupported features. They match the table of limits in docs/reference.md. */
+    /** All unsupported features. They match the table of limits in docs/reference/limits.md. */
     public static final List<UnsupportedPaths> ALL =
             List.of(
                     of("review pipelines", "/v3/admin/ai/pipelines"),

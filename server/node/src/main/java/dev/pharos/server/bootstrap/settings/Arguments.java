@@ -29,7 +29,7 @@ public sealed interface Arguments {
 
             Settings are read from the defaults, the file, the environment, the JVM's -D flags and
             the command line. A later source overrides an earlier source. --port is short for
-            --set server.port=PORT. docs/settings.md describes every setting.
+            --set server.port=PORT. docs/reference/settings.md describes every setting.
             """);
 
     /**

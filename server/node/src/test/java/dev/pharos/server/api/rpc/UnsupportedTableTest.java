@@ -148,7 +148,7 @@ final class UnsupportedTableTest {
 
     private static List<Entry> entries(Predicate<String> wanted) throws IOException {
         List<String> rows =
-                Files.readAllLines(Path.of("../..", "docs", "reference.md")).stream()
+                Files.readAllLines(Path.of("../..", "docs", "reference", "limits.md")).stream()
                         .dropWhile(line -> !line.startsWith("| unsupported |"))
                         .takeWhile(line -> line.startsWith("|"))
                         .toList();

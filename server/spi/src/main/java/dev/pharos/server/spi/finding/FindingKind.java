@@ -20,7 +20,7 @@ import java.util.Optional;
 /**
  * The catalogue of all findings, which are the problems that a node reports to its operator. Each
  * kind has a code, a cause and a remedy. Kinds that describe variants of the same problem share a
- * code. {@code docs/troubleshooting.md} is generated from this catalogue.
+ * code. {@code docs/reference/findings.md} is generated from this catalogue.
  *
  * <p>The first line of a cause is one sentence that says what is broken and what the user can no
  * longer do. The first line of a remedy says what to do now. A second line holds the details, such
@@ -763,7 +763,7 @@ public enum FindingKind {
                     + " losing the data folders would lose these settings:\n"
                     + "{reason}",
             "allow the database account to create, read and write the table pharos_safeguard. The"
-                    + " statement that creates the table is in docs/database.md"),
+                    + " statement that creates the table is in docs/reference/database.md"),
 
     // Problems with stored configurations.
     CONFIG_TOO_LARGE(
@@ -845,7 +845,7 @@ public enum FindingKind {
                     + " folder until now, so it does not switch to the database automatically",
             "to switch to the database, set SPRING_DATASOURCE_PLATFORM=mysql on each node. To"
                     + " keep using the data folder, set EMBEDDED_STORAGE=embedded (see"
-                    + " docs/database.md)"),
+                    + " docs/reference/database.md)"),
     STORE_UNUSABLE(
             "store-not-used",
             BROKEN,
@@ -1020,7 +1020,7 @@ public enum FindingKind {
             "{place} looks like a database or login setting, but Pharos does not recognize it, so"
                     + " it has no effect",
             "correct the name of the setting or remove the setting, and restart this node. All"
-                    + " settings are listed in docs/settings.md"),
+                    + " settings are listed in docs/reference/settings.md"),
     SETTING_DIFFERS(
             WARNING,
             CLUSTER,

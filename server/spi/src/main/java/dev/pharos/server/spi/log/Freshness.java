@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Freshness {
     /**
      * The maximum age of a barrier. It exceeds the time to replace a frozen leader, and stays below
-     * the five seconds that docs/reliability.md guarantees.
+     * the five seconds that docs/reference/reliability.md guarantees.
      */
     public static final Duration LAG_MAX = Duration.ofSeconds(4);
 

@@ -98,12 +98,15 @@ final class FindingKindTest {
     @Test
     void manualListsAllFindings() throws IOException {
         checkTable(
-                DOCS.resolve("troubleshooting.md"), "| code | cause | remedy |", Phrase::english);
+                DOCS.resolve("reference/findings.md"),
+                "| code | cause | remedy |",
+                Phrase::english);
     }
 
     @Test
     void chineseManualListsAllFindings() throws IOException {
-        checkTable(DOCS.resolve("zh-CN/troubleshooting.md"), "| 代码 | 原因 | 处理方法 |", Phrase::chinese);
+        checkTable(
+                DOCS.resolve("zh-CN/reference/findings.md"), "| 代码 | 原因 | 处理方法 |", Phrase::chinese);
     }
 
     private static void checkTable(Path page, String columns, Function<Phrase, String> language)
