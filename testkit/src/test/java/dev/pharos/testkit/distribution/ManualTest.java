@@ -2,6 +2,7 @@ package dev.pharos.testkit.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.database.PostgreSql;
@@ -65,6 +66,7 @@ final class ManualTest {
     @ParameterizedTest
     @FieldSource("SHORT")
     void followsAPage(String page) throws Exception {
+        assumeTrue(page.matches(System.getProperty("page", ".*")), "-Dpage selects other pages");
         assertThat(blocks(page)).isNotEmpty();
         try (ManualShell shell = shell(page)) {
             shell.follow(Repository.top().resolve(page));
