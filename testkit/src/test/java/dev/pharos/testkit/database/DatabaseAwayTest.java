@@ -215,14 +215,14 @@ final class DatabaseAwayTest {
             member.publish("a", "one");
             server.kill();
 
-            await().until(() -> cutOff.log().incompleteReason(), seen -> seen.isPresent());
+            await().until(() -> cutOff.log().whyNotFoundIsUnsafe(), seen -> seen.isPresent());
             await().untilAsserted(
                             () -> {
                                 assertThat(member.log().freshness().isCurrent()).isFalse();
-                                assertThat(member.log().incompleteReason()).isEmpty();
+                                assertThat(member.log().whyNotFoundIsUnsafe()).isEmpty();
                             });
             assertThat(member.text("a")).isEqualTo("one");
-            assertThat(standalone.log().incompleteReason()).isEmpty();
+            assertThat(standalone.log().whyNotFoundIsUnsafe()).isEmpty();
         }
     }
 
@@ -252,10 +252,10 @@ final class DatabaseAwayTest {
                                     DatabaseServer.USER, master, server.url("missing")))) {
                 joinWithoutHints(member);
                 await().during(BACK)
-                        .until(() -> member.log().incompleteReason(), seen -> seen.isEmpty());
+                        .until(() -> member.log().whyNotFoundIsUnsafe(), seen -> seen.isEmpty());
                 proxy.delayAnswers(BUSY);
                 await().during(BACK)
-                        .until(() -> member.log().incompleteReason(), seen -> seen.isPresent());
+                        .until(() -> member.log().whyNotFoundIsUnsafe(), seen -> seen.isPresent());
             }
         }
     }
@@ -269,10 +269,10 @@ final class DatabaseAwayTest {
             String large = "x".repeat(4 << 20);
             proxy.limitRate(50_000);
             writer.publish("a", large);
-            await().until(() -> member.log().incompleteReason(), seen -> seen.isPresent());
+            await().until(() -> member.log().whyNotFoundIsUnsafe(), seen -> seen.isPresent());
 
             proxy.limitRate(Integer.MAX_VALUE);
-            await().until(() -> member.log().incompleteReason(), seen -> seen.isEmpty());
+            await().until(() -> member.log().whyNotFoundIsUnsafe(), seen -> seen.isEmpty());
             assertThat(member.text("a")).hasSameSizeAs(large);
         }
     }

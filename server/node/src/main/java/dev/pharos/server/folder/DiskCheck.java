@@ -113,9 +113,7 @@ public final class DiskCheck {
      */
     private boolean isOnlyCatchingUp() {
         return health.filter(
-                        member ->
-                                member.outdatedReason().isPresent()
-                                        && member.diskTrouble().isEmpty())
+                        member -> member.whyLagging().isPresent() && member.diskTrouble().isEmpty())
                 .isPresent();
     }
 }

@@ -24,7 +24,7 @@ final class DiskCheckTest {
     private record Health(
             Optional<Fault> diskTrouble,
             Optional<Duration> slowWrite,
-            Optional<Fault> outdatedReason,
+            Optional<Fault> whyLagging,
             Freshness freshness)
             implements MemberHealth {}
 

@@ -213,7 +213,7 @@ public final class ConfigStateMachine implements ConfigReplica {
      * that case, the configuration may still exist on other nodes.
      */
     public boolean mayBeMissing(ConfigKey key) {
-        return catchUp.incompleteReason().isPresent() && find(key).isEmpty();
+        return catchUp.whyNotFoundIsUnsafe().isPresent() && find(key).isEmpty();
     }
 
     /**

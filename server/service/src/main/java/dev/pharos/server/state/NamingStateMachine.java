@@ -2,7 +2,6 @@ package dev.pharos.server.state;
 
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.contact.RetentionRule;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
@@ -231,7 +230,7 @@ public final class NamingStateMachine implements InstanceRecords {
     /** Returns whether a command is being replayed at startup or while this node catches up. */
     private boolean isPast(PersistentCommand command) {
         return !publisher.isAnnouncing()
-                || (catchUp.staleReason().isPresent() && requests.find(command).isEmpty());
+                || (catchUp.whyUnreadable().isPresent() && requests.find(command).isEmpty());
     }
 
     /**
@@ -292,12 +291,11 @@ public final class NamingStateMachine implements InstanceRecords {
      * service may then be missing.
      */
     public Optional<EncodedValue<ServiceView>> findConclusively(ServiceName name) {
-        // Read staleReason first, and then the data. In the opposite order, the node could catch up
+        // Read the status first, and then the data. In the opposite order, the node could catch up
         // between the two reads, and old data would be accepted as current.
-        Optional<Fault> staleReason = catchUp.staleReason();
+        boolean isUnreadable = catchUp.whyUnreadable().isPresent();
         Optional<EncodedValue<ServiceView>> found = find(name);
-        return staleReason.isPresent()
-                        && found.filter(view -> hasEphemeral(view.value())).isPresent()
+        return isUnreadable && found.filter(view -> hasEphemeral(view.value())).isPresent()
                 ? found
                 : catchUp.findConclusively(() -> find(name));
     }

@@ -88,8 +88,8 @@ public record StateMachines(
     }
 
     /** Returns a fault if the local durable state may be outdated. */
-    public Optional<Fault> staleReason() {
-        return configs.catchUpStatus().staleReason();
+    public Optional<Fault> whyUnreadable() {
+        return configs.catchUpStatus().whyUnreadable();
     }
 
     @Override

@@ -74,14 +74,14 @@ public final class SubjectMachine<C extends Command<?>, V> {
 
     /** Returns whether this node may still be missing data that it had before its restart. */
     public boolean isStale() {
-        return catchUp.staleReason().isPresent();
+        return catchUp.whyUnreadable().isPresent();
     }
 
     /**
      * Returns whether the cluster may have committed commands that this node has not applied yet.
      */
     public boolean isBehind() {
-        return catchUp.incompleteReason().isPresent();
+        return catchUp.whyNotFoundIsUnsafe().isPresent();
     }
 
     Subject<C, V> subject() {

@@ -44,7 +44,7 @@ final class PlantedBugFaultIT {
             case DURABLE -> new Bug("core.config.ConfigState.restore", FaultKind.KILL_ALL);
             case NO_FALSE_ABSENCE ->
                     new Bug(
-                            "server.bootstrap.cluster.CatchUp.outdatedReason",
+                            "server.bootstrap.cluster.CatchUp.whyUnconfirmed",
                             FaultKind.CUT_BOTH_WAYS);
             case SLOW_NODES_WRITE ->
                     new Bug("server.spi.log.WaitRule.isOutageLasting", FaultKind.STALLS_IN_TURN);

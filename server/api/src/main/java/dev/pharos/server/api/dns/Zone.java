@@ -81,12 +81,12 @@ public final class Zone {
         if (own < 0 || !name.subList(own, name.size()).equals(suffix)) {
             return Optional.of(Answer.of(Result.REFUSED));
         }
-        if (status.staleReason().isPresent()) {
+        if (status.whyUnreadable().isPresent()) {
             return Optional.empty();
         }
         // Read this status before the lookup. If the node caught up during the lookup, a later
         // check would report complete data for a result that came from incomplete data.
-        boolean mayLack = status.incompleteReason().isPresent();
+        boolean mayLack = status.whyNotFoundIsUnsafe().isPresent();
         List<String> labels = name.subList(0, own);
         Answer answer = find(labels, type);
         // While the data is incomplete, do not answer for a completely unknown name, because the

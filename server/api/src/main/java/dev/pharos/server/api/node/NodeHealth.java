@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * @param refusal returns why durable writes are refused, or empty if they are accepted
  * @param refusedPart returns the part (database or Raft log) that refuses writes. It returns empty
  *     if both or neither refuse.
- * @param staleReason returns why durable data cannot be read, or empty if it can be read
+ * @param whyUnreadable returns why durable data cannot be read, or empty if it can be read
  * @param unreadyReason returns why clients should use another node, or empty if this node is ready
  * @param findings returns the problems that an operator should fix, on any node
  * @param notSharing returns the reachable nodes whose findings are unknown
@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 public record NodeHealth(
         Supplier<Optional<Fault>> refusal,
         Supplier<Optional<Part>> refusedPart,
-        Supplier<Optional<Fault>> staleReason,
+        Supplier<Optional<Fault>> whyUnreadable,
         Supplier<Optional<Fault>> unreadyReason,
         Supplier<List<Diagnosis.Entry>> findings,
         Supplier<List<NodeAddress>> notSharing,
@@ -67,7 +67,7 @@ public record NodeHealth(
         String writes =
                 refusedPart.get().map(part -> "writes of " + part.words).orElse("durable writes");
         String offer =
-                staleReason.get().isPresent()
+                whyUnreadable.get().isPresent()
                         ? "OK for ephemeral instances; durable data is not available yet: "
                         : "OK for reads and ephemeral instances; refuses " + writes + ": ";
         return durableReason().map(fault -> offer + fault.message());
@@ -79,7 +79,7 @@ public record NodeHealth(
      * drained it.
      */
     private Optional<Fault> durableReason() {
-        return staleReason.get().or(refusal);
+        return whyUnreadable.get().or(refusal);
     }
 
     /** Returns the complete health report as JSON, in the format of Spring Boot Actuator. */

@@ -144,7 +144,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     private void check() {
 
         Optional<Fault> disk = sources.member.diskTrouble();
-        Optional<Fault> outage = sources.refusal.get().or(sources.member::outdatedReason);
+        Optional<Fault> outage = sources.refusal.get().or(sources.member::whyLagging);
         Optional<Fault> drained = drain;
         membership.reportTrouble(trouble(outage, disk, drained));
         // Give up the leadership if the disk is unhealthy, the node is drained, or it uses the
@@ -193,7 +193,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     }
 
     private boolean isLogUnfit(Optional<Fault> disk) {
-        return disk.or(this::removedReason).or(sources.member::outdatedReason).isPresent();
+        return disk.or(this::removedReason).or(sources.member::whyLagging).isPresent();
     }
 
     /**

@@ -85,7 +85,7 @@ final class MemberMonitor implements MemberHealth {
         followBarriers(member.lastProgress().applied());
         confirmIfOverdue();
         log.proposals.check();
-        if (wasOutdated != outdatedReason().isPresent()) {
+        if (wasOutdated != whyLagging().isPresent()) {
             wasOutdated = !wasOutdated;
             String state =
                     wasOutdated ? "is lagging behind the Raft log" : "has caught up with the log";
@@ -159,7 +159,7 @@ final class MemberMonitor implements MemberHealth {
     }
 
     @Override
-    public Optional<Fault> outdatedReason() {
+    public Optional<Fault> whyLagging() {
         boolean isStarting = runtime.steadyMillis() - STARTING.toMillis() < startedMillis;
         return freshness().isCurrent() || isStarting
                 ? Optional.empty()

@@ -391,7 +391,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      */
     private Optional<Fault> outdatedIf(boolean condition) {
         return monitor.filter(one -> condition || one.diskTrouble().isPresent())
-                .flatMap(MemberMonitor::outdatedReason);
+                .flatMap(MemberMonitor::whyLagging);
     }
 
     /** Explains why the barriers of this node do not succeed in time. */

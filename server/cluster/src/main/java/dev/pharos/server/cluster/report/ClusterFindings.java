@@ -254,7 +254,7 @@ public record ClusterFindings(ClusterObservation observation) {
     public Optional<Finding> incompleteList() {
         return observation
                 .seedList()
-                .incompleteReason()
+                .whyTooFewNodes()
                 .map(reason -> FindingKind.LIST_INCOMPLETE.at(CLUSTER).with("reason", reason));
     }
 

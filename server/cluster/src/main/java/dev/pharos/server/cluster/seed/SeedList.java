@@ -82,7 +82,7 @@ public record SeedList(
     /**
      * Returns why there are too few nodes to found a cluster, or empty if there are enough nodes.
      */
-    public Optional<String> incompleteReason() {
+    public Optional<String> whyTooFewNodes() {
         return dnsName.filter(one -> one.addresses < one.expected()).map(DnsName::shortfall);
     }
 }

@@ -82,7 +82,7 @@ final class TroubleHandlerTest {
         }
 
         @Override
-        public Optional<Fault> outdatedReason() {
+        public Optional<Fault> whyLagging() {
             return Optional.empty();
         }
 

@@ -60,7 +60,7 @@ final class MemberMonitorTest {
             await().until(() -> follower.log().lagBehindLeader(), seen -> seen.isPresent());
             group.hub().isolate(follower.id());
             await().until(() -> follower.log().lagBehindLeader(), seen -> seen.isEmpty());
-            assertThat(health.outdatedReason()).isPresent();
+            assertThat(health.whyLagging()).isPresent();
         } finally {
             stall.complete(null);
         }
@@ -81,7 +81,7 @@ final class MemberMonitorTest {
                         });
         group.hub().isolate(follower.id());
         await().atMost(Duration.ofSeconds(30))
-                .until(() -> health.outdatedReason(), seen -> seen.isPresent());
+                .until(() -> health.whyLagging(), seen -> seen.isPresent());
         group.hub().heal();
         await().until(() -> health.freshness().isCurrent());
     }

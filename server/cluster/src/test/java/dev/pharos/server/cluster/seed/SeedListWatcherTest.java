@@ -102,23 +102,23 @@ final class SeedListWatcherTest {
 
         SeedList few = open(location, 3, List.of("10.0.0.2", "10.0.0.1")).current();
         assertThat(few.seeds()).hasToString("10.0.0.1:8850,10.0.0.2:8850");
-        assertThat(few.incompleteReason())
+        assertThat(few.whyTooFewNodes())
                 .contains(
                         "the name nodes.example resolves to 2 addresses of 3"
                                 + " (key pharos.cluster.size)");
 
-        assertThat(open(location, 2, List.of("10.0.0.2", "10.0.0.1")).current().incompleteReason())
+        assertThat(open(location, 2, List.of("10.0.0.2", "10.0.0.1")).current().whyTooFewNodes())
                 .isEmpty();
         assertThat(
                         open(location, 0, List.of("10.0.0.2", "10.0.0.1"))
                                 .current()
-                                .incompleteReason()
+                                .whyTooFewNodes()
                                 .orElseThrow())
                 .contains("pharos.cluster.size is not set");
         SeedList three = open(location, 0, List.of("10.0.0.3", "10.0.0.2", "10.0.0.1")).current();
-        assertThat(three.incompleteReason()).isEmpty();
+        assertThat(three.whyTooFewNodes()).isEmpty();
         assertThat(three.mayGrow()).isTrue();
-        assertThat(open(location, 1, List.of()).current().incompleteReason().orElseThrow())
+        assertThat(open(location, 1, List.of()).current().whyTooFewNodes().orElseThrow())
                 .contains("0 addresses");
     }
 
@@ -151,7 +151,7 @@ final class SeedListWatcherTest {
 
         SeedList seedList = open(location, 0, List.of()).current();
         assertThat(seedList.seeds().seeds()).hasSize(2);
-        assertThat(seedList.incompleteReason()).isEmpty();
+        assertThat(seedList.whyTooFewNodes()).isEmpty();
     }
 
     @Test

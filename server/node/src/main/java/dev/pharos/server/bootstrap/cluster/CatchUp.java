@@ -34,14 +34,15 @@ public record CatchUp(RaftLog log, ClusterRuntime cluster, CompletableFuture<Voi
         CatchUp catchUp = new CatchUp(log, cluster, begun.toCompletableFuture());
         state.setCatchUpStatus(catchUp);
         state.configs()
-                .setCatchUpStatus(CatchUpStatus.of(catchUp::staleReason, catchUp::outdatedReason));
+                .setCatchUpStatus(
+                        CatchUpStatus.of(catchUp::whyUnreadable, catchUp::whyUnconfirmed));
         if (log.status().isPresent()) {
             StageFailures.awaitQuietly(catchUp.begun, MemberHealth.STARTING);
         }
     }
 
     @Override
-    public Optional<Fault> staleReason() {
+    public Optional<Fault> whyUnreadable() {
         return begun.isDone() || log.appliedIndex().isRestored()
                 ? Optional.empty()
                 : Optional.of(cause());
@@ -49,16 +50,16 @@ public record CatchUp(RaftLog log, ClusterRuntime cluster, CompletableFuture<Voi
 
     /**
      * Ignores a missing leader, because service discovery must work without a quorum.
-     * Configurations use the stricter {@link #outdatedReason}.
+     * Configurations use the stricter {@link #whyUnconfirmed}.
      */
     @Override
-    public Optional<Fault> incompleteReason() {
+    public Optional<Fault> whyNotFoundIsUnsafe() {
         boolean awaitsProviders =
                 !begun.isDone() && log.health().freshness().lag().compareTo(REGISTERING) < 0;
-        return awaitsProviders ? Optional.of(cause()) : staleReason().or(log::lagBehindLeader);
+        return awaitsProviders ? Optional.of(cause()) : whyUnreadable().or(log::lagBehindLeader);
     }
 
-    private Optional<Fault> outdatedReason() {
+    private Optional<Fault> whyUnconfirmed() {
         return begun.isDone() && log.health().freshness().isCurrent()
                 ? Optional.empty()
                 : Optional.of(cause());

@@ -43,8 +43,8 @@ final class DnsListener {
                         () ->
                                 node.readiness()
                                         .outageReason()
-                                        .or(() -> naming.catchUpStatus().staleReason()),
-                        () -> naming.catchUpStatus().incompleteReason());
+                                        .or(() -> naming.catchUpStatus().whyUnreadable()),
+                        () -> naming.catchUpStatus().whyNotFoundIsUnsafe());
         Zone zone = new Zone(settings, index, naming::find, status);
         DnsServer server =
                 DnsServer.start(

@@ -319,7 +319,7 @@ public final class HttpApis {
         return new NodeHealth(
                 node::refusal,
                 this::refusedPart,
-                node.state()::staleReason,
+                node.state()::whyUnreadable,
                 node.readiness()::unreadyReason,
                 findings,
                 console.diagnosis::notSharing,
@@ -401,11 +401,11 @@ public final class HttpApis {
         if (OF_SUBJECTS.matcher(path).find()) {
             Optional<MemberHealth> member = node.log().member().health();
             return CatchUpStatus.of(
-                    ofServices::staleReason,
+                    ofServices::whyUnreadable,
                     () ->
                             ofServices
-                                    .incompleteReason()
-                                    .or(() -> member.flatMap(MemberHealth::outdatedReason)));
+                                    .whyNotFoundIsUnsafe()
+                                    .or(() -> member.flatMap(MemberHealth::whyLagging)));
         }
         return OF_SERVICES.matcher(path).find()
                 ? ofServices

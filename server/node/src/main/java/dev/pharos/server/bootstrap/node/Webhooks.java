@@ -100,7 +100,10 @@ final class Webhooks {
         // The leader sends the webhook events, but only after it has caught up. A leader that is
         // still replaying its Raft log would send old events again.
         BooleanSupplier leads =
-                () -> !timer.isClosed() && node.view().isLeading() && state.staleReason().isEmpty();
+                () ->
+                        !timer.isClosed()
+                                && node.view().isLeading()
+                                && state.whyUnreadable().isEmpty();
         var dispatcher = new WebhookDispatcher(log, sender, leads, node.findings());
         var configs = new ConfigEvents(log, state.configs(), node.log().configs()::barrier);
         var delays =

@@ -28,8 +28,8 @@ public record AgreedStore(ClusterRuntime cluster) {
         CatchUpStatus status = configs.catchUpStatus();
         configs.setCatchUpStatus(
                 CatchUpStatus.of(
-                        () -> mismatch().or(status::staleReason).or(this::refusal),
-                        () -> mismatch().or(status::incompleteReason).or(this::refusal)));
+                        () -> mismatch().or(status::whyUnreadable).or(this::refusal),
+                        () -> mismatch().or(status::whyNotFoundIsUnsafe).or(this::refusal)));
         return new DurableLog(
                 new GuardedLog(log.commands(), this::refusal, Optional::empty),
                 new GuardedLog(log.configs(), this::refusal, this::refusal),

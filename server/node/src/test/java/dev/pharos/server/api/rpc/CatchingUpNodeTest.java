@@ -95,12 +95,12 @@ final class CatchingUpNodeTest {
             state.setCatchUpStatus(
                     new CatchUpStatus() {
                         @Override
-                        public Optional<Fault> staleReason() {
+                        public Optional<Fault> whyUnreadable() {
                             return lack;
                         }
 
                         @Override
-                        public Optional<Fault> incompleteReason() {
+                        public Optional<Fault> whyNotFoundIsUnsafe() {
                             return doubt;
                         }
                     });

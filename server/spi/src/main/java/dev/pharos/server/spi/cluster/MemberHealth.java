@@ -29,5 +29,5 @@ public interface MemberHealth {
      * Returns why this member is not current, according to {@link #freshness}. The result is empty
      * during {@link #STARTING}.
      */
-    Optional<Fault> outdatedReason();
+    Optional<Fault> whyLagging();
 }

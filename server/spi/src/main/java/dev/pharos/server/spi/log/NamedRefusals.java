@@ -59,8 +59,8 @@ public record NamedRefusals(Optional<NodeAddress> node) {
 
     public CatchUpStatus of(CatchUpStatus status) {
         return CatchUpStatus.of(
-                () -> status.staleReason().map(this::name),
-                () -> status.incompleteReason().map(this::name));
+                () -> status.whyUnreadable().map(this::name),
+                () -> status.whyNotFoundIsUnsafe().map(this::name));
     }
 
     public CommandLog of(CommandLog log) {

@@ -170,13 +170,13 @@ public final class DatabaseLog implements DatabaseStore {
     }
 
     @Override
-    public Optional<Fault> staleReason() {
+    public Optional<Fault> whyUnreadable() {
         return applier.hasState() ? Optional.empty() : refusal();
     }
 
     @Override
-    public Optional<Fault> incompleteReason() {
-        return worker.incompleteReason();
+    public Optional<Fault> whyNotFoundIsUnsafe() {
+        return worker.whyNotFoundIsUnsafe();
     }
 
     @Override

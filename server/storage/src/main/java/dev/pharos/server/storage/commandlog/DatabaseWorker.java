@@ -523,7 +523,7 @@ final class DatabaseWorker {
     }
 
     /** Returns why this node may lack configurations that other nodes have written. */
-    Optional<Fault> incompleteReason() {
+    Optional<Fault> whyNotFoundIsUnsafe() {
         return applier.isLoaded() && freshness.isCurrent()
                 ? Optional.empty()
                 : Optional.of(status.outdated(applier.isLoaded() && freshness.isBehindPeers()));
