@@ -1,6 +1,10 @@
 package dev.pharos.testkit.repository;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -9,6 +13,9 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import dev.pharos.server.service.layout.InternalConfig;
+import dev.pharos.server.service.layout.Layout;
+import dev.pharos.server.service.layout.Layouts;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -121,6 +128,7 @@ final class ArchitectureTest {
     private static final String API_AGENT = "dev.pharos.server.api.agent..";
     private static final String API_ASSET = "dev.pharos.server.api.asset..";
     private static final String API_MCP = "dev.pharos.server.api.mcp..";
+    private static final String API_JSON_AI = "dev.pharos.server.api.json.ai..";
 
     /** Main classes of all modules. */
     private static final JavaClasses CLASSES =
@@ -284,6 +292,30 @@ final class ArchitectureTest {
                 config + ".namespace",
                 config + ".search",
                 config + ".transfer");
+    }
+
+    /** All other code asks {@code Layouts}, or treats an {@code InternalConfig} as a name. */
+    @Test
+    void onlyTheAiRegistryKnowsHowItsObjectsAreStored() {
+        String[] registry = {
+            SERVICE_AGENT, SERVICE_ASSET, SERVICE_MCP, API_AGENT, API_ASSET, API_MCP
+        };
+        var ofLayouts =
+                resideInAPackage(SERVICE_LAYOUT)
+                        .and(not(belongToAnyOf(Layouts.class, Layout.class)))
+                        .and(not(equivalentTo(InternalConfig.class)));
+        noClasses()
+                .that()
+                .resideInAPackage(SERVER)
+                .and()
+                .resideOutsideOfPackages(registry)
+                .and()
+                .resideOutsideOfPackages(SERVICE_LAYOUT, API_JSON_AI, BOOTSTRAP)
+                .and()
+                .haveNameNotMatching(".*\\.rpc\\.(AgentRpc|McpRpc|PromptRpc|RpcDispatcher).*")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(registry).or(ofLayouts))
+                .check(CLASSES);
     }
 
     @Test

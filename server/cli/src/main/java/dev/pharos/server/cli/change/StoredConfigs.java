@@ -10,7 +10,7 @@ import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.remote.link.RemoteConfigs;
-import dev.pharos.server.service.layout.AssetName;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -75,7 +75,7 @@ public record StoredConfigs(OpsClient ops) {
     public SortedMap<ConfigKey, ConfigContent> allForFolder(Namespace namespace, Progress progress)
             throws IOException {
         SortedMap<ConfigKey, ConfigContent> all = all(namespace, progress);
-        all.keySet().removeIf(AssetName::isPart);
+        all.keySet().removeIf(key -> !Layouts.belongsInFolder(key));
         return all;
     }
 

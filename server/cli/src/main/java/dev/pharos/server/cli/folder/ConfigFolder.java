@@ -7,7 +7,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.service.layout.AssetName;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -155,7 +155,7 @@ public record ConfigFolder(
         String name = String.valueOf(file.getFileName());
         ConfigKey key = new ConfigKey(namespace, group, index.nameOf(name));
         var invalid = new ConfigValidator(FILE_BYTES_MAX).key(key);
-        if (FileNames.isIgnored(name) || AssetName.isPart(key)) {
+        if (FileNames.isIgnored(name) || !Layouts.belongsInFolder(key)) {
             leftOut.add(root.relativize(file).toString());
         } else if (Files.isDirectory(file, NOFOLLOW_LINKS)) {
             problems.add(

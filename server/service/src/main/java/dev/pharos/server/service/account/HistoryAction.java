@@ -5,8 +5,8 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.service.layout.InternalConfig;
+import dev.pharos.server.service.layout.Layouts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -88,7 +88,7 @@ record HistoryAction(List<HistoryRow> rows) {
     }
 
     private static boolean isRemovedFile(HistoryRow row) {
-        return row.operation() == HistoryRow.Operation.DELETE && AssetName.isFile(row.key());
+        return row.operation() == HistoryRow.Operation.DELETE && Layouts.isFile(row.key());
     }
 
     private static Optional<InternalConfig> owner(HistoryRow row) {
@@ -112,8 +112,7 @@ record HistoryAction(List<HistoryRow> rows) {
 
     private Phrase describe() {
         HistoryRow row = newest();
-        boolean isOfState = AssetName.isPart(row.key()) && !AssetName.isFile(row.key());
-        if (rows.size() == 1 && !isOfState) {
+        if (rows.size() == 1 && !Layouts.isHead(row.key())) {
             return describe(row);
         }
         Phrase action =
@@ -175,7 +174,7 @@ record HistoryAction(List<HistoryRow> rows) {
     private List<String> versions(Predicate<HistoryRow> selected) {
         return rows.stream()
                 .filter(selected)
-                .flatMap(row -> AssetName.versionAt(row.key()).stream())
+                .flatMap(row -> Layouts.versionOfFile(row.key()).stream())
                 .distinct()
                 .sorted()
                 .toList();

@@ -4,7 +4,6 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.Comparator;
@@ -85,7 +84,7 @@ public final class SettingChanges {
             return contentOf(row)
                     .filter(
                             first ->
-                                    !AssetName.isPart(row.key())
+                                    !Layouts.hasScope(row.key())
                                             || layouts.makesPublic(
                                                     row.key(), first.text(), Optional.empty()))
                     .flatMap(parse)

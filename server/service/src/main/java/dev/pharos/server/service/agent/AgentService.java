@@ -10,6 +10,7 @@ import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.agent.AgentCard.Registration;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.layout.InternalConfig;
+import dev.pharos.server.service.layout.InternalTag;
 import dev.pharos.server.service.versioned.ExpectedVersion;
 import dev.pharos.server.service.versioned.VersionEndpoints;
 import dev.pharos.server.service.versioned.VersionEndpoints.Connection;
@@ -36,8 +37,8 @@ import java.util.stream.Stream;
  * stage. The class is thread-safe and never blocks.
  */
 public record AgentService(VersionStore store, VersionEndpoints endpoints, AgentFormat format) {
-    private static final List<String> INDEX_TAGS = List.of(InternalConfig.AGENT_TAG);
-    private static final List<String> CARD_TAGS = List.of(InternalConfig.AGENT_CARD_TAG);
+    private static final List<String> INDEX_TAGS = List.of(InternalTag.AGENT.text());
+    private static final List<String> CARD_TAGS = List.of(InternalTag.AGENT_CARD.text());
 
     /**
      * A version of an agent, as it is returned to clients.

@@ -6,7 +6,7 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.JsonWord;
-import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -15,11 +15,6 @@ import java.util.Optional;
  * comparisons.
  */
 public record InternalConfig(Kind kind, String name) {
-    /** The tag by which Nacos 3 finds MCP servers (see McpConfigUtils in Nacos 3.0.3). */
-    public static final String MCP_TAG = "nacos.internal.config=mcp";
-
-    public static final String AGENT_TAG = "nacos.internal.config=agent";
-    public static final String AGENT_CARD_TAG = "nacos.internal.config=agent-version";
 
     /** The kind of object that an internal configuration stores. */
     @JsonTypeName("InternalKind")
@@ -35,11 +30,10 @@ public record InternalConfig(Kind kind, String name) {
      * and agents the tag decides, because users may have their own group {@code agent}.
      */
     public static Optional<InternalConfig> of(ConfigKey key, ConfigMetadata metadata) {
-        List<String> tags = metadata.tags().orElse(List.of());
-        if (tags.contains(MCP_TAG) || tags.contains(AGENT_TAG) || tags.contains(AGENT_CARD_TAG)) {
+        boolean isMcp = InternalTag.MCP.isIn(metadata);
+        if (isMcp || InternalTag.AGENT.isIn(metadata) || InternalTag.AGENT_CARD.isIn(metadata)) {
             String name = metadata.app().filter(app -> !app.isEmpty()).orElse(key.dataId());
-            return Optional.of(
-                    new InternalConfig(tags.contains(MCP_TAG) ? Kind.MCP : Kind.AGENT, name));
+            return Optional.of(new InternalConfig(isMcp ? Kind.MCP : Kind.AGENT, name));
         }
         return AssetName.owning(key, metadata).map(InternalConfig::of);
     }
@@ -63,6 +57,11 @@ public record InternalConfig(Kind kind, String name) {
     public static boolean isExposedSecret(Configuration config) {
         return !config.key().isCipher()
                 && of(config).filter(owner -> owner.name.startsWith(ConfigKey.CIPHER)).isPresent();
+    }
+
+    /** Returns the kind and the name for programs, such as {@code skill:pdf}. */
+    public String qualifiedName() {
+        return kind.name().toLowerCase(Locale.ROOT) + ":" + name;
     }
 
     /** Returns how to change or remove the whole object. */

@@ -1,6 +1,8 @@
 package dev.pharos.server.service.layout;
 
+import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ConfigChange.Version;
 import dev.pharos.server.service.layout.Layout.Reference;
 import java.util.List;
@@ -9,9 +11,116 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Asks all layouts about a configuration. The methods are described in {@link Layout}. */
+/**
+ * Answers all questions that the code for ordinary configurations has about MCP servers, agents,
+ * skills and prompts. That code therefore knows none of their names and tags.
+ *
+ * <p>The static methods need only a key or the metadata. The other methods may parse a content, and
+ * are described in {@link Layout}.
+ */
 public record Layouts(List<Layout> all) {
     public static final Layouts NONE = new Layouts(List.of());
+
+    /**
+     * The configuration that lists the published files of an object.
+     *
+     * @param owner names the object
+     */
+    public record Index(ConfigKey key, Phrase owner) {}
+
+    /**
+     * Returns whether a key belongs to a bundle, which is a skill or a prompt. A bundle consists of
+     * uploaded files, and of heads that list these files.
+     */
+    public static boolean isInBundle(ConfigKey key) {
+        return AssetName.isPart(key);
+    }
+
+    /** Returns whether a key stores an uploaded file of a {@linkplain #isInBundle bundle}. */
+    public static boolean isFile(ConfigKey key) {
+        return AssetName.isFile(key);
+    }
+
+    /** Returns whether a key stores the index or the state of a {@linkplain #isInBundle bundle}. */
+    public static boolean isHead(ConfigKey key) {
+        return isInBundle(key) && !isFile(key);
+    }
+
+    /** Returns the version that a {@linkplain #isFile file} belongs to, if its key reveals it. */
+    public static Optional<String> versionOfFile(ConfigKey key) {
+        return AssetName.versionAt(key);
+    }
+
+    /** Returns false for a content that must be stored as it was uploaded. */
+    public static boolean hasSyntaxCheck(ConfigKey key) {
+        return !isInBundle(key);
+    }
+
+    /**
+     * Returns whether a folder may hold a configuration. An old folder would undo the versions of a
+     * bundle.
+     */
+    public static boolean belongsInFolder(ConfigKey key) {
+        return !isInBundle(key);
+    }
+
+    /**
+     * Returns whether an object can be public. Even a former version of it must pass through {@link
+     * #copied}.
+     */
+    public static boolean hasScope(ConfigKey key) {
+        return isInBundle(key);
+    }
+
+    /**
+     * Returns why a configuration cannot have a gray release. The APIs of a bundle would ignore
+     * that release.
+     */
+    public static Optional<Phrase> whyNoGrayRelease(ConfigKey key) {
+        return isInBundle(key)
+                ? Optional.of(
+                        new Phrase("skills and prompts have no gray releases; label a version"))
+                : Optional.empty();
+    }
+
+    /** Names the owner of a configuration, if the API of that owner cannot make change requests. */
+    public static Optional<Phrase> ownerWithoutRequests(ConfigKey key) {
+        if (!isInBundle(key)) {
+            return Optional.empty();
+        }
+        return AssetName.owning(key, ConfigMetadata.NONE)
+                .map(AssetName::phrase)
+                .or(() -> Optional.of(new Phrase("skills and prompts")));
+    }
+
+    /** Returns the index of the bundle that a configuration belongs to. */
+    public static Optional<Index> indexOf(ConfigKey key, ConfigMetadata metadata) {
+        return AssetName.owning(key, metadata)
+                .map(name -> new Index(name.published(), name.phrase()));
+    }
+
+    /** Returns the bundle that a configuration belongs to, as {@code namespace/name}. */
+    public static Optional<String> bundleName(ConfigKey key, ConfigMetadata metadata) {
+        return AssetName.owning(key, metadata)
+                .map(name -> name.namespace().id() + "/" + name.name());
+    }
+
+    /**
+     * Returns where Pharos stores the labels of a configuration's owner, if a link cannot read them
+     * from Nacos. Nacos keeps the labels of prompts outside of its configurations.
+     */
+    public static Optional<ConfigKey> keyOfUncopiedLabels(ConfigKey key) {
+        return AssetName.owning(key, ConfigMetadata.NONE)
+                .filter(name -> name.kind() == AssetName.Kind.PROMPT)
+                .map(AssetName::state);
+    }
+
+    /**
+     * Returns the metadata to validate. A layout may write a tag that is longer than ordinary tags.
+     */
+    public static ConfigMetadata forValidation(ConfigMetadata metadata) {
+        return McpNameTag.withoutServerName(metadata);
+    }
 
     public boolean mayStore(ConfigKey key) {
         return of(key).isPresent();

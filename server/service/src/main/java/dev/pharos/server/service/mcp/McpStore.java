@@ -1,11 +1,10 @@
 package dev.pharos.server.service.mcp;
 
-import static dev.pharos.server.service.layout.InternalConfig.MCP_TAG;
-
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.config.edit.ConfigEdit;
-import dev.pharos.server.service.config.edit.McpNameTag;
+import dev.pharos.server.service.layout.InternalTag;
+import dev.pharos.server.service.layout.McpNameTag;
 import dev.pharos.server.service.versioned.ExpectedVersion;
 import dev.pharos.server.service.versioned.VersionStore;
 import dev.pharos.server.service.versioned.VersionStore.Document;
@@ -23,6 +22,8 @@ import java.util.stream.Stream;
  * <p>Errors are reported as in {@link VersionStore}. The class is thread-safe and never blocks.
  */
 record McpStore(VersionStore store, McpFormat format) {
+    private static final String MCP_TAG = InternalTag.MCP.text();
+
     static final String LISTS = "mcp-server-versions";
     static final String DESCRIPTIONS = "mcp-server";
     static final String TOOLS = "mcp-tools";

@@ -17,7 +17,7 @@ import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigTypes;
 import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.edit.ProposedEdit;
-import dev.pharos.server.service.layout.AssetName;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.spi.Caller;
 import java.util.Collection;
 import java.util.HashSet;
@@ -131,7 +131,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
     /** Returns the change that undoes a change. A skill does not become public again. */
     ConfigChange undoing(ConfigChange change) {
         ConfigChange reversed = change.reversed();
-        return AssetName.isPart(change.key())
+        return Layouts.hasScope(change.key())
                 ? new ConfigChange(
                         change.key(),
                         reversed.before(),
@@ -216,7 +216,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                 body.hasMetadata()
                         ? new Version(body.content(), body.metadata())
                         : withMetadataOf(now, body);
-        Version version = AssetName.isPart(key) ? copied(key, former) : former;
+        Version version = Layouts.hasScope(key) ? copied(key, former) : former;
         requireMd5(key, Optional.of(version), restore.md5());
         if (now.filter(one -> one.content().md5().equals(version.content().md5())).isEmpty()) {
             FaultException.throwIfPresent(

@@ -1,6 +1,5 @@
 package dev.pharos.server.service.review;
 
-import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -8,11 +7,12 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.service.config.edit.WriteGuard;
-import dev.pharos.server.service.layout.AssetName;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Principal;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.state.SubjectMachine;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -90,11 +90,9 @@ public record NamespaceGuard(
         }
         Caller known = identify(caller);
         if (!isExempt(known, key.namespace())) {
-            if (AssetName.isPart(key)) {
-                throw needsExemption(
-                        AssetName.owning(key, ConfigMetadata.NONE)
-                                .map(AssetName::phrase)
-                                .orElse(new Phrase("skills and prompts")));
+            Optional<Phrase> owner = Layouts.ownerWithoutRequests(key);
+            if (owner.isPresent()) {
+                throw needsExemption(owner.get());
             }
             Phrase hint = new Phrase(". If your role is exempt from the protection, log in first");
             throw FaultException.denied(

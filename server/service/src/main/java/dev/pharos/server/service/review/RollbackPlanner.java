@@ -20,7 +20,7 @@ import dev.pharos.server.service.config.edit.ApprovedChanges;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.InternalConfigs;
 import dev.pharos.server.service.config.edit.ProposedEdit;
-import dev.pharos.server.service.layout.AssetName;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.spi.Caller;
 import java.time.Duration;
 import java.time.Instant;
@@ -324,7 +324,7 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                                                     + " type, the description and the tags"))));
         }
         String text = former.content().text();
-        if (AssetName.isPart(key) && !internal().copied(key, text).equals(text)) {
+        if (Layouts.hasScope(key) && !internal().copied(key, text).equals(text)) {
             past.owner()
                     .ifPresent(
                             owner ->

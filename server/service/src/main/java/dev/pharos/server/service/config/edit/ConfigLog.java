@@ -26,7 +26,7 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.OutcomeStages;
-import dev.pharos.server.service.layout.AssetName;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.service.memory.MemoryGauge;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.spi.Caller;
@@ -160,8 +160,8 @@ public final class ConfigLog {
             return set.steps().stream().anyMatch(this::growsAssets);
         }
         return command instanceof Publish publish
-                && AssetName.isPart(publish.key())
-                && (AssetName.isFile(publish.key())
+                && Layouts.isInBundle(publish.key())
+                && (Layouts.isFile(publish.key())
                         || publish.bytes() - replacedBytes(publish) > SMALL_GROWTH_BYTES);
     }
 

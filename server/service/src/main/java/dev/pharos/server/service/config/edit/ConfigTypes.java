@@ -3,7 +3,7 @@ package dev.pharos.server.service.config.edit;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.server.service.layout.AssetName;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.text.SyntaxCheck;
 import java.util.Locale;
 import java.util.Map;
@@ -46,7 +46,7 @@ public final class ConfigTypes {
                 content.type().equals(ConfigContent.DEFAULT_TYPE) || content.type().equals("unset");
         boolean isEncrypted = !content.encryptedKey().isEmpty() && key.isCipher();
         String type = isUntyped ? ofName(key.dataId()).orElse("") : content.type();
-        return isEncrypted || AssetName.isPart(key)
+        return isEncrypted || !Layouts.hasSyntaxCheck(key)
                 ? Optional.empty()
                 : SyntaxCheck.check(type, content.text());
     }

@@ -18,7 +18,6 @@ import dev.pharos.server.service.config.edit.ConfigEdit.Remove;
 import dev.pharos.server.service.config.edit.ConfigEdit.Replace;
 import dev.pharos.server.service.config.edit.ConfigEdit.Resolved;
 import dev.pharos.server.service.config.edit.ConfigEdit.StopGray;
-import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.spi.store.Decryption;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -75,21 +74,21 @@ public record EditRules(
     }
 
     private Optional<Fault> checkMetadata(ConfigMetadata metadata) {
-        return validator.metadata(McpNameTag.withoutServerName(metadata));
+        return validator.metadata(Layouts.forValidation(metadata));
     }
 
     /**
      * Validates the rule of a gray release, and checks the limit on the number of gray releases.
-     * Refuses the configurations of skills and prompts, because their APIs ignore gray releases.
+     * Refuses a configuration whose layout has no gray releases.
      *
      * <p>Do not move these checks into the state machine. Old log entries may exceed the limit, and
      * replaying them must still succeed.
      */
     Optional<Fault> checkGray(ConfigKey key, GrayRelease.Rule rule) {
-        if (AssetName.isPart(key)) {
-            Phrase reason = new Phrase("skills and prompts have no gray releases; label a version");
+        Optional<Phrase> reason = Layouts.whyNoGrayRelease(key);
+        if (reason.isPresent()) {
             return Optional.of(
-                    new Fault.FailedPrecondition(new Phrase("configuration"), key, reason));
+                    new Fault.FailedPrecondition(new Phrase("configuration"), key, reason.get()));
         }
         Optional<Fault> ofRule =
                 switch (rule) {

@@ -11,8 +11,8 @@ import dev.pharos.server.service.config.edit.ConfigEdit.Patch;
 import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.edit.InternalConfigs;
 import dev.pharos.server.service.config.transfer.ImportStep.Action;
-import dev.pharos.server.service.layout.AssetName;
 import dev.pharos.server.service.layout.InternalConfig;
+import dev.pharos.server.service.layout.Layouts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -131,32 +131,32 @@ record InternalImport(EditRules rules) {
                         .toList();
         return overwriting.stream()
                 .findFirst()
-                .flatMap(edit -> AssetName.owning(edit.key(), edit.metadata()))
+                .flatMap(edit -> Layouts.indexOf(edit.key(), edit.metadata()))
                 .filter(
-                        name ->
+                        index ->
                                 steps.stream()
                                         .map(ImportStep::name)
-                                        .noneMatch(ConfigName.of(name.published())::equals))
+                                        .noneMatch(ConfigName.of(index.key())::equals))
                 .filter(
-                        name ->
+                        index ->
                                 overwriting.stream()
                                         .map(Patch::key)
-                                        .anyMatch(publishedFiles(name)::contains))
+                                        .anyMatch(publishedFiles(index.key())::contains))
                 .map(
-                        name ->
+                        index ->
                                 new Phrase(
                                                 "the import would change files of a"
                                                         + " published version of {owner}, but"
                                                         + " it does not contain the list of"
                                                         + " published versions. Publish a new"
                                                         + " version instead")
-                                        .with("owner", name.phrase()));
+                                        .with("owner", index.owner()));
     }
 
-    private List<ConfigKey> publishedFiles(AssetName name) {
+    private List<ConfigKey> publishedFiles(ConfigKey index) {
         InternalConfigs internal = rules.internal();
-        return internal.find(name.published())
-                .map(index -> internal.listedIn(name.published(), index))
+        return internal.find(index)
+                .map(version -> internal.listedIn(index, version))
                 .orElse(List.of());
     }
 

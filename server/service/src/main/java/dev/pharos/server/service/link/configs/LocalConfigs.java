@@ -17,7 +17,7 @@ import dev.pharos.core.review.ConfigChange;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.InternalConfigs;
-import dev.pharos.server.service.layout.AssetName;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.service.link.side.ConfigSide;
 import dev.pharos.server.service.link.side.Pace;
 import dev.pharos.server.service.link.side.RefusedException;
@@ -114,7 +114,7 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
      * Returns whether the copy of a configuration can differ from its source. See {@link #copyOf}.
      */
     static boolean mayAdapt(ConfigKey key) {
-        return AssetName.isPart(key) && !AssetName.isFile(key);
+        return Layouts.isHead(key);
     }
 
     /** Returns the version that a link writes to its target. A link never makes a skill public. */
@@ -220,8 +220,8 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
     /** Makes the writes atomically, unless they are too large for one entry of the log. */
     @Override
     public void writeAll(List<Write> writes, Pace pace) throws RefusedException {
-        // As in an upload, the syntax check does not apply to the files of a skill.
-        boolean isGenerated = writes.stream().map(Write::key).allMatch(AssetName::isPart);
+
+        boolean isGenerated = writes.stream().map(Write::key).noneMatch(Layouts::hasSyntaxCheck);
         List<ConfigEdit> edits = new ArrayList<>();
         long free = WRITE_MAX_BYTES;
         for (Write one : writes) {

@@ -10,7 +10,6 @@ import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.service.link.side.ConfigSide;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -62,8 +61,6 @@ public record Owner(Namespace namespace, InternalConfig object) {
     String name() {
         return namespace.id()
                 + "/"
-                + object.kind().name().toLowerCase(Locale.ROOT)
-                + ":"
-                + object.name().replace("%", "%25").replace(",", "%2C");
+                + object.qualifiedName().replace("%", "%25").replace(",", "%2C");
     }
 }

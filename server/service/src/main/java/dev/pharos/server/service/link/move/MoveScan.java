@@ -10,7 +10,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.ServiceView;
-import dev.pharos.server.service.layout.AssetName;
+import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.service.link.configs.ConfigComparison;
 import dev.pharos.server.service.link.configs.ConfigSync;
 import dev.pharos.server.service.link.configs.DetailCheck;
@@ -226,13 +226,10 @@ public final class MoveScan {
     private void check(ConfigKey key) {
         attempt(() -> clients.addAll(other.listeners(key)), Topic.APPLICATIONS);
         if (other.pharosId().isEmpty()) {
-            // Nacos keeps the labels of prompts outside of its configurations.
-            AssetName.owning(key, ConfigMetadata.NONE)
-                    .filter(
-                            name ->
-                                    name.kind() == AssetName.Kind.PROMPT
-                                            && here.configState().formal(name.state()).isEmpty())
-                    .ifPresent(name -> promptsWithoutLabels.add(nameOf(name)));
+            Layouts.keyOfUncopiedLabels(key)
+                    .filter(labels -> here.configState().formal(labels).isEmpty())
+                    .flatMap(_ -> Layouts.bundleName(key, ConfigMetadata.NONE))
+                    .ifPresent(promptsWithoutLabels::add);
         }
         if (!sharesDatabase) {
             attempt(() -> compare(key), Topic.CONFIGURATIONS, Topic.GRAY_RELEASES);
@@ -246,8 +243,8 @@ public final class MoveScan {
             grayFailure = compared.grayFailure();
         }
         if (isPublicOnlyAt(key, compared.there(), compared.here())) {
-            AssetName.owning(key, compared.there().orElseThrow().metadata())
-                    .ifPresent(name -> found(Topic.CONFIGURATIONS).notable.add(nameOf(name)));
+            Layouts.bundleName(key, compared.there().orElseThrow().metadata())
+                    .ifPresent(found(Topic.CONFIGURATIONS).notable::add);
         } else if (compared.there().isPresent()
                 && !isPublicOnlyAt(key, compared.here(), compared.there())
                 && !(compared.hasSameContent() && compared.hasSameDetails())) {
@@ -286,10 +283,6 @@ public final class MoveScan {
         String md5 = Version.md5Of(second);
         return !Version.md5Of(first).equals(md5)
                 && Version.md5Of(local.copyOf(key, first, second)).equals(md5);
-    }
-
-    private static String nameOf(AssetName asset) {
-        return asset.namespace().id() + "/" + asset.name();
     }
 
     private void checkAccounts() throws IOException {

@@ -1,4 +1,4 @@
-package dev.pharos.server.service.config.edit;
+package dev.pharos.server.service.layout;
 
 import dev.pharos.core.config.ConfigMetadata;
 import java.util.function.UnaryOperator;
