@@ -32,6 +32,7 @@
         <module>testkit/clients</module>
         <module>testkit</module>
         <module>bench</module>
+        <module>testkit/checks</module>
     </modules>
 
     <properties>
@@ -80,9 +81,10 @@
         <nullaway.version>0.13.8</nullaway.version>
         <google-java-format.version>1.35.0</google-java-format.version>
 
-        <!-- The profile "checks" changes these two values. -->
+        <!-- The static checks run after the phase package, so a plain build does not wait for them.
+             The profile "checks" changes these two values. -->
         <build.folder>target</build.folder>
-        <checks.phase>none</checks.phase>
+        <checks.phase>verify</checks.phase>
 
         <!-- `all` marks long tests, and `pending` marks tests of missing features. -->
         <tests.excluded>all,pending</tests.excluded>
@@ -592,18 +594,16 @@
     </build>
 
     <profiles>
-        <!-- For ./pharos check. It has its own build folder, so that it can run beside the tests. -->
+        <!-- For ./pharos check: runs only the static checks. It has its own build folder, so that it
+             can run beside the tests. -->
         <profile>
             <id>checks</id>
             <properties>
                 <build.folder>target/checks</build.folder>
-                <checks.phase>validate</checks.phase>
+                <checks.phase>compile</checks.phase>
                 <maven.main.skip>true</maven.main.skip>
                 <maven.resources.skip>true</maven.resources.skip>
             </properties>
-            <modules>
-                <module>testkit/checks</module>
-            </modules>
         </profile>
     </profiles>
 </project>

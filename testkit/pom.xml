@@ -12,6 +12,10 @@
     <name>Pharos testkit</name>
     <description>Nodes as processes, official clients, and the tests that need them.</description>
 
+    <properties>
+        <tests.list>parts/main.txt</tests.list>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>dev.pharos</groupId>
@@ -77,9 +81,19 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <includes combine.self="override" />
-                    <includesFile>${project.basedir}/parts/main.txt</includesFile>
+                    <includesFile>${project.basedir}/${tests.list}</includesFile>
                 </configuration>
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- Runs the system tests in addition to the main tests. -->
+        <profile>
+            <id>system</id>
+            <properties>
+                <tests.list>test-classes.txt</tests.list>
+            </properties>
+        </profile>
+    </profiles>
 </project>

@@ -47,7 +47,7 @@ if [ $for_maven = yes ]; then
     unknown=$(.mvn/run "$@" --version 2>&1 | sed -n 's/^Unable to parse command line options: //p')
     [ -z "$unknown" ] || wrong "$unknown"
     [ "$tier$suites" = main ] || wrong "a module or a flag such as --all can be combined only with -D flags"
-    PATH=$(testkit/programs.sh) exec .mvn/run verify "$@" ${tests:+"-Dtest=$tests"}
+    PATH=$(testkit/programs.sh) exec .mvn/run package "$@" ${tests:+"-Dtest=$tests"}
 fi
 
 # ---- the suites ----
@@ -107,7 +107,7 @@ path=$(testkit/programs.sh $databases) || :
 PATH=${path:-$PATH}
 phrase "building; the output of Maven and of the tests goes to target/tests"
 if [ -n "$databases" ]; then
-    projects='!bench'
+    projects='!bench,!:checks'
     build_console
 fi
 if ! .mvn/run -T1C -pl "$projects" -am $profile -DskipTests package dependency:build-classpath \

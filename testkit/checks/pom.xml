@@ -10,6 +10,7 @@
     </parent>
 
     <artifactId>checks</artifactId>
+    <packaging>pom</packaging>
     <name>Pharos type checks</name>
     <description>
         Runs Error Prone and NullAway on the sources of all modules, in one run of the compiler.
@@ -52,6 +53,15 @@
         <plugins>
             <plugin>
                 <artifactId>maven-compiler-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>types</id>
+                        <phase>${checks.phase}</phase>
+                        <goals>
+                            <goal>compile</goal>
+                        </goals>
+                    </execution>
+                </executions>
                 <configuration>
                     <skipMain>false</skipMain>
                     <compileSourceRoots>
@@ -70,7 +80,7 @@
                         <root>${project.basedir}/../runner/src/main/java</root>
                     </compileSourceRoots>
                     <compilerArgs combine.children="append">
-                        <!-- The class folders of the other modules do not exist. -->
+                        <!-- With the profile "checks", the class folders of the other modules do not exist. -->
                         <arg>-Xlint:-path</arg>
                         <arg>-XDcompilePolicy=simple</arg>
                         <arg>--should-stop=ifError=FLOW</arg>
