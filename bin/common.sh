@@ -465,6 +465,9 @@ takes_archive() {
 # in the first minutes; docs/decisions/0023-jvm-flags.md.
 INLINING='-XX:FreqInlineSize=100 -XX:MaxInlineLevel=9 -XX:InlineSmallCode=1000'
 
+# pass_on WORD: adds a word for the node to REST, quoted for eval. The class Arguments parses it.
+pass_on() { REST="$REST '$(printf '%s' "$1" | sed "s/'/'\\\\''/g")'"; }
+
 # run_node LIB WORD...: replaces this process by a node. Crash reports of the JVM go to LOGS. The
 # Raft library uses the signal USR2, with which the flight recorder samples threads, so the JVM gets
 # another signal for that.

@@ -35,67 +35,36 @@ environment
 TEXT
 }
 
-# Sets FOREGROUND, HOME_ASKED and WRONG, and REST to the flags for the node, quoted for eval. The error
-# in WRONG is reported later, once START_OUT is known.
+# Sets FOREGROUND, HOME_ASKED and WRONG from the flags of this script. All other words go to REST,
+# and the node parses them. The error in WRONG is reported later, once START_OUT is known.
 read_flags() {
-    WRONG=
-    FOREGROUND=no
-    HOME_ASKED=
-    REST=
+    WRONG='' FOREGROUND=no HOME_ASKED='' REST=''
     while [ $# -gt 0 ]; do
         case $1 in
-            -h | --help)
-                usage
-                exit 0
-                ;;
-            --foreground)
-                FOREGROUND=yes
+            -h | --help) usage && exit ;;
+            --foreground) FOREGROUND=yes ;;
+            --home)
+                [ $# -gt 1 ] || { wrong "{flag}: a value is missing" -- flag "$1" && return; }
+                HOME_ASKED=$2
                 shift
-                continue
                 ;;
-            -m | -f | -s | -p | -c | -d | --home | --port | --conf | --set)
-                if [ $# -eq 1 ]; then
-                    wrong "{flag}: a value is missing" -- flag "$1"
-                    return
-                fi
+            # The data folder is always in the home folder, where shutdown.sh looks for the node.
+            --data | --data=* | --version) wrong "{flag}: unknown flag" -- flag "$1" ;;
+            # The node runs in its home folder, so it needs an absolute path.
+            --conf=?*) pass_on "--conf=$(absolute "${1#--conf=}")" ;;
+            --conf)
+                pass_on "--conf=${2:+$(absolute "$2")}"
+                [ $# -eq 1 ] || shift
                 ;;
+            *) pass_on "$1" ;;
         esac
-        case $1 in
-            -m | -f | -s | -p | -d | -c) rest "$1" "$2" ;;
-            --home) HOME_ASKED=$2 ;;
-            --port | --conf | --set) of_node "$1=$2" ;;
-            -D?*=* | --port=* | --conf=* | --set=*)
-                of_node "$1"
-                shift
-                continue
-                ;;
-            *)
-                wrong "{flag}: unknown flag" -- flag "$1"
-                shift
-                continue
-                ;;
-        esac
-        shift 2
+        shift
     done
 }
 
 wrong() {
     problem=$(phrase "$@")
     [ -n "$WRONG" ] || WRONG=$(phrase "{problem} (see startup.sh --help)" -- problem "$problem")
-}
-
-# Passes a flag to the node. Makes a file path absolute, because the node runs in its home folder.
-of_node() {
-    case $1 in
-        --conf=?*) rest "--conf=$(absolute "${1#--conf=}")" ;;
-        *) rest "$1" ;;
-    esac
-}
-
-rest() {
-    for word in "$@"; do
-        REST="$REST '$(printf '%s' "$word" | sed "s/'/'\\\\''/g")'"
-    done
 }
 
 # Checked before anything else can fail and write to START_OUT, which belongs to the running node.
@@ -110,6 +79,7 @@ refuse_second() {
 
 start() {
     cd "$NODE_HOME"
+    [ "$FOREGROUND" = no ] || set -- "--report=$START_OUT" "$@"
     set -- "-Dnacos.home=$NODE_HOME" dev.pharos.server.bootstrap.Main start "--data=$DATA" \
         "--script=$(start_command)" "$@"
     [ "$FOREGROUND" = no ] || start_in_foreground "$@"
@@ -123,7 +93,7 @@ start_in_foreground() {
     check_java
     say "this node runs in the foreground; its output goes to the terminal" >"$START_OUT"
     [ -z "$PASSED_OVER" ] || say "$PASSED_OVER" | tee -a "$START_OUT" >&2
-    run_node "$LIB" "$@" "--report=$START_OUT"
+    run_node "$LIB" "$@"
 }
 
 read_flags "$@"

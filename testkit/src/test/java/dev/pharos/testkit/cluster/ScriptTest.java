@@ -239,8 +239,6 @@ final class ScriptTest {
                         List.of("start", "--data"),
                         List.of("start", "--data", ""),
                         List.of("start", "--data="),
-                        List.of("start", "-m", "standalone"),
-                        List.of("start", "--background", "--foo"),
                         List.of("jdk", "--foo"),
                         List.of("package", "--foo"))) {
             Ended ended = run(typed.toArray(String[]::new));
@@ -250,6 +248,13 @@ final class ScriptTest {
         }
         assertThat(data).doesNotExist();
         assertThat(top.resolve("data")).doesNotExist();
+    }
+
+    @Test
+    void letsTheNodeRefuseItsFlags() throws Exception {
+        Ended ended = run("start", "--background", "--data", data.toString(), "--foo");
+        assertThat(ended.code()).isEqualTo(2);
+        assertThat(ended.said()).endsWith("pharos: unknown flag: --foo (see --help)");
     }
 
     @Test

@@ -47,15 +47,25 @@ final class StartupScriptTest {
                 List.of(
                         List.of("--foo", "-m", "standalone"),
                         List.of("-m", "standalone", "-x", "y"),
-                        List.of("-m"))) {
+                        List.of("-m"),
+                        List.of("--conf"),
+                        List.of("--foreground", "--foo"))) {
             ProcessResult result = start(NO_VARIABLES, words.toArray(String[]::new));
-            assertThat(result.status()).as(result.text()).isEqualTo(1);
+            assertThat(result.status()).as(result.text()).isEqualTo(2);
             assertThat(result.text())
                     .startsWith("pharos: ")
-                    .contains("(see startup.sh --help)")
+                    .contains("(see --help)")
                     .doesNotContain("\n");
             assertThat(startOut()).endsWith(result.text() + "\n");
         }
+    }
+
+    /** With another data folder, shutdown.sh would not find the node. */
+    @Test
+    void refusesAnotherDataFolder() throws Exception {
+        ProcessResult result = start(NO_VARIABLES, "-m", "standalone", "--data=elsewhere");
+        assertThat(result.status()).as(result.text()).isEqualTo(1);
+        assertThat(result.text()).contains("--data=elsewhere: unknown flag");
     }
 
     @Test

@@ -85,7 +85,9 @@ public final class Main {
             case Arguments.Help _ -> System.out.print(TerminalLanguage.text(Arguments.USAGE));
             case Arguments.Version _ -> System.out.println("Pharos " + Release.version());
             case Arguments.Wrong wrong -> {
-                System.err.println("pharos: " + TerminalLanguage.text(wrong.line()));
+                String line = "pharos: " + TerminalLanguage.text(wrong.line());
+                System.err.println(line);
+                wrong.report().ifPresent(file -> report(Path.of(file), line));
                 System.exit(WRONG_USE);
             }
         }

@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
 
 /**
  * The options with which a node is started. Commands use these options to read the node's settings
- * without starting the node.
+ * without starting the node. The options are declared here for the help and the completion. The
+ * node's own parser, {@code Arguments}, interprets their values.
  */
 public final class StartOptions {
     @Option(

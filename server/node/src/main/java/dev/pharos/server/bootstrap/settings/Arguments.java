@@ -8,7 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The parsed command line of a node. */
+/**
+ * The parsed command line of a node. This is the only parser of a node's flags. The start scripts
+ * take out their own flags, and pass on all other words unchecked. {@code StartOptions} does the
+ * same for the commands that predict a start.
+ */
 public sealed interface Arguments {
     /** The output of {@code --help}. */
     Phrase USAGE =
@@ -61,8 +65,12 @@ public sealed interface Arguments {
     /** The user has asked for the version. */
     record Version() implements Arguments {}
 
-    /** An invalid command line, with a one-line error message. */
-    record Wrong(Phrase line) implements Arguments {}
+    /**
+     * An invalid command line, with a one-line error message.
+     *
+     * @param report the file that also receives the message
+     */
+    record Wrong(Phrase line, Optional<String> report) implements Arguments {}
 
     static Arguments parse(List<String> words) {
         if (words.contains("--help") || words.contains("-h")) {
@@ -78,7 +86,8 @@ public sealed interface Arguments {
                             : new Phrase("unknown command: {command}")
                                     .with("command", words.getFirst());
             return new Wrong(
-                    new Phrase("{problem} (expected: start; see --help)").with("problem", found));
+                    new Phrase("{problem} (expected: start; see --help)").with("problem", found),
+                    Optional.empty());
         }
         return new Flags(words.subList(1, words.size())).read();
     }
@@ -126,7 +135,7 @@ public sealed interface Arguments {
             while (next < words.size()) {
                 Optional<Phrase> wrong = flag(words.get(next++));
                 if (wrong.isPresent()) {
-                    return new Wrong(wrong.get());
+                    return new Wrong(wrong.get(), value("--report"));
                 }
             }
             return new Start(
@@ -153,11 +162,15 @@ public sealed interface Arguments {
                 return Optional.of(
                         new Phrase("unknown flag: {flag} (see --help)").with("flag", name));
             }
-            boolean isLast = equals < 0 && next == words.size();
+            // A flag that a script appends must not become the value of the user's last flag.
+            boolean hasNoValue =
+                    equals < 0 && (next == words.size() || words.get(next).startsWith("--"));
             String value =
-                    equals >= 0 ? argument.substring(equals + 1) : isLast ? "" : words.get(next++);
+                    equals >= 0
+                            ? argument.substring(equals + 1)
+                            : hasNoValue ? "" : words.get(next++);
             String key = name.equals("--port") ? SettingKeys.PORT.name() : SETTINGS.get(name);
-            if (isLast || (value.isEmpty() && OTHERS.contains(name))) {
+            if (hasNoValue || (value.isEmpty() && OTHERS.contains(name))) {
                 return Optional.of(
                         new Phrase("{flag}: a value is missing (see --help)").with("flag", name));
             }

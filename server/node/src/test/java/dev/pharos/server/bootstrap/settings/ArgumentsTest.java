@@ -78,6 +78,8 @@ final class ArgumentsTest {
                 .isEqualTo("unknown flag: --prot (see --help)");
         assertThat(problem(parse("start", "--port")))
                 .isEqualTo("--port: a value is missing (see --help)");
+        assertThat(problem(parse("start", "--conf", "--first-login=file")))
+                .isEqualTo("--conf: a value is missing (see --help)");
         assertThat(problem(parse("start", "--data=")))
                 .isEqualTo("--data: a value is missing (see --help)");
         assertThat(problem(parse("start", "--data", "")))
