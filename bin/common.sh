@@ -656,7 +656,9 @@ run_cli() {
     case ${1:-} in
         settings | doctor) of_jvm=$(settings_of_jvm) ;;
     esac
+    # The JVM would print its warnings to standard output, in the middle of a command's result.
     run_java "$cli_lib" cli "$(memory_flags) -XX:+UseSerialGC -XX:TieredStopAtLevel=1
+        -XX:+DisplayVMOutputToStderr -Xlog:disable -Xlog:all=warning,aot*=off,cds*=off:stderr
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${of_jvm:-}" \
         "-Dnacos.home=$NODE_HOME" dev.pharos.server.cli.CliMain "$@"
 }

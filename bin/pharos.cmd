@@ -6,6 +6,8 @@ if errorlevel 1 exit /b 1
 if defined JAVA_TOOL_OPTIONS call :tool_options
 if defined JDK_JAVA_OPTIONS call :launcher_options
 if defined _JAVA_OPTIONS call :final_options
+rem The JVM would print its warnings to standard output, in the middle of a command's result.
+set "HEAP=%HEAP% -XX:+DisplayVMOutputToStderr -Xlog:disable -Xlog:all=warning:stderr"
 if "%~1"=="settings" goto like_a_start
 if "%~1"=="doctor" goto like_a_start
 %RUN_JAVA% %HEAP% -XX:TieredStopAtLevel=1 dev.pharos.server.cli.CliMain %*

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli;
 
+import dev.pharos.server.cli.client.NotFoundException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.Language;
@@ -219,8 +220,10 @@ public final class CliMain implements LanguageChoice {
         String message =
                 LanguageChoice.of(command.getCommandSpec()).text(Phrase.messageOf(failure));
         command.getErr().println("pharos: " + LogText.escape(message));
-        return failure instanceof NodeClient.UnreachableException
-                ? ExitCodes.NO_NODE
-                : ExitCodes.FAILED;
+        return switch (failure) {
+case NotFoundException _ -> ExitCodes.NEGATIVE;
+case NodeClient.UnreachableException _ -> ExitCodes.NO_NODE;
+default -> ExitCodes.FAILED;
+};
     }
 }

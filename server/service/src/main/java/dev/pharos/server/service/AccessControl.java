@@ -1,5 +1,6 @@
 package dev.pharos.server.service;
 
+import java.util.Optional;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.Action;
 import dev.pharos.core.access.Permission;
@@ -30,6 +31,7 @@ public final class AccessControl {
     private final AuditTrail audit;
     private final MissingRights missing;
     private final RolePermissions permissions = new RolePermissions();
+private volatile Function<Caller, Optional<Principal>> tokenOwner = _ -> Optional.empty();
 
     /** Creates an access control that records no audit trail. */
     public AccessControl(Supplier<AccessView> accounts) {
@@ -48,6 +50,19 @@ public final class AccessControl {
     /** Returns the trail that records what callers have changed. */
     public AuditTrail audit() {
         return audit;
+    }
+
+    /** Sets the function that finds the owner of a caller's token, for {@link #asAuthor}. */
+    public void identifyAuthors(Function<Caller, Optional<Principal>> owner) {
+        tokenOwner = owner;
+    }
+
+    /**
+     * Returns the caller to record for a write. A caller who has sent a valid token gets its user
+     * name, even if the API needs no login. Do not check permissions with the result.
+     */
+    public Caller asAuthor(Caller caller) {
+        return caller.token().isEmpty() ? caller : tokenOwner.apply(caller).map(caller::with).orElse(caller);
     }
 
     public AccessView accounts() {

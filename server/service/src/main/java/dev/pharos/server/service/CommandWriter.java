@@ -51,16 +51,17 @@ public record CommandWriter(CommandLog log, AccessControl access, DecisionLog de
         // A change of an MCP server also changes the service of its endpoints. The history of its
         // configurations already gives the one audit entry for that action.
         boolean isSideEffect = declared.audit() == Audit.TRAIL && caller.usesAiApi();
-        return switch (isSideEffect ? Audit.LOG_FILE : declared.audit()) {
-            case HISTORY -> decisions.logRefusal(caller, line, done);
-            case LOG_FILE -> decisions.logOutcome(caller, line, done);
+        Caller author = access.asAuthor(caller);
+return switch (isSideEffect ? Audit.LOG_FILE : declared.audit()) {
+            case HISTORY -> decisions.logRefusal(author, line, done);
+            case LOG_FILE -> decisions.logOutcome(author, line, done);
             case TRAIL ->
                     decisions
-                            .logOutcome(caller, line, done)
+                            .logOutcome(author, line, done)
                             .thenCompose(
                                     result ->
                                             access.audit()
-                                                    .record(caller, Phrase.of(line.get()))
+                                                    .record(author, Phrase.of(line.get()))
                                                     .thenApply(_ -> result));
         };
     }

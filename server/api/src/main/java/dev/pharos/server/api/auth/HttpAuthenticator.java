@@ -179,6 +179,15 @@ public record HttpAuthenticator(
         }
     }
 
+    /** Returns the owner of the token that a caller has sent, or empty if it is not valid. */
+    public Optional<Principal> ownerOfToken(Caller caller) {
+        try {
+            return caller.token().map(token -> operator(token).orElseGet(() -> tokens.verifyNow(token, caller.claimedIp())));
+        } catch (FaultException _) {
+            return Optional.empty();
+        }
+    }
+
     private CompletionStage<Principal> identify(HttpCall call, Api api) {
         Optional<String> token = AccessTokens.of(call);
         if (token.isPresent()) {

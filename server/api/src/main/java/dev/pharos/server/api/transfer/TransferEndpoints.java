@@ -1,5 +1,8 @@
 package dev.pharos.server.api.transfer;
 
+import dev.pharos.server.api.response.ConfigResponses;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
 import static dev.pharos.server.api.config.ConfigParams.APP;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Api.CONFIG_V1;
@@ -39,6 +42,7 @@ import java.util.function.Function;
  */
 public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) implements Endpoints {
     private static final String V1 = "/v1/cs/configs";
+private static final int METADATA_INVALID_V1 = 100_002;
 
     public static final Param<Optional<HttpCall.Upload>> ARCHIVE = Field.file("file").optional();
     private static final Param<ImportPolicy> POLICY =
@@ -148,7 +152,19 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
     }
 
     private CompletionStage<HttpResponse> importV1(Request request) {
-        return supplyAsync(() -> importArchive(request).responseV1("import success"), tasks);
+        return supplyAsync(() -> importResponseV1(request), tasks);
+    }
+
+    /** Answers an invalid metadata file with a result in JSON, as Nacos 2.5.1 does. */
+    private HttpResponse importResponseV1(Request request) {
+        try {
+            return importArchive(request).responseV1("import success");
+        } catch (FaultException e) {
+            if (e.fault() instanceof Fault.Invalid invalid && invalid.field().english().equals(ArchiveMetadata.FILE)) {
+                return ConfigResponses.result(200, METADATA_INVALID_V1, invalid.message(), json -> json.object("data", _ -> {}));
+            }
+            throw e;
+        }
     }
 
     private HttpResponse export(Request request, boolean isSecondForm) {

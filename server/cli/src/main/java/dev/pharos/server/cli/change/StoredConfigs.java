@@ -1,5 +1,7 @@
 package dev.pharos.server.cli.change;
 
+import dev.pharos.server.cli.client.NotFoundException;
+import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
@@ -23,6 +25,7 @@ import java.util.TreeMap;
 /** Reads configurations and namespaces from a node. */
 public record StoredConfigs(OpsClient ops) {
     public static final String CONFIGS = "/v1/cs/configs";
+private static final String NAMESPACES = "/v1/console/namespaces";
 
     /** The page size. It is small because each item includes its content. */
     private static final int PAGE = 100;
@@ -120,7 +123,7 @@ public record StoredConfigs(OpsClient ops) {
 
     /** Returns the public namespace and all namespaces that were explicitly created. */
     public List<JsonObject> namespaces() throws IOException {
-        return ops.node().object("/v1/console/namespaces", Map.of()).objects("data");
+        return ops.node().object(NAMESPACES, Map.of()).objects("data");
     }
 
     /**
@@ -143,6 +146,18 @@ public record StoredConfigs(OpsClient ops) {
         }
     }
 
+    /**
+     * Warns before a write to a namespace that was not created. The write is allowed, as in Nacos.
+     * A user who may not list the namespaces gets no warning.
+     */
+    public void warnUnlessCreated(Namespace namespace, OutputFormat format) throws IOException {
+        if (!namespace.isPublic()
+                && ops.node().find(NAMESPACES, Map.of()).isSuccess()
+                && !isCreated(namespace)) {
+            format.note(new Phrase("pharos: warning: {text}").with("text", Phrase.messageOf(unknown(namespace))));
+        }
+    }
+
     private static Map<String, String> query(Namespace namespace, String group, String dataId) {
         return new TreeMap<>(Map.of("tenant", namespace.id(), "group", group, "dataId", dataId));
     }
@@ -160,8 +175,7 @@ public record StoredConfigs(OpsClient ops) {
                         .anyMatch(one -> Namespace.of(one.text("namespace", "")).equals(namespace));
     }
 
-    private IOException unknown(Namespace namespace) {
-        return new PhrasedException(
+    private IOException unknown(Namespace namespace) { return new NotFoundException(
                 new Phrase(
                                 "there is no namespace with the ID {id} (see {list}; to create it,"
                                         + " run {create})")

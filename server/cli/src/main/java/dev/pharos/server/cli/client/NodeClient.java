@@ -86,7 +86,7 @@ public final class NodeClient {
      * @param error the message of a refusal in both languages. Nacos and older nodes do not send
      *     it.
      */
-    public record Response(int status, String body, Optional<Phrase> error) {
+    public record Response(int status, String body, Optional<Phrase> error, boolean isNotFound) {
 
         /**
          * Reads an answer that may be a coded error. The node wraps a plain-text error of the API
@@ -96,12 +96,12 @@ public final class NodeClient {
             JsonObject envelope =
                     status == HttpURLConnection.HTTP_OK ? JsonObject.EMPTY : envelopeIn(body);
             if (!(envelope.members().get("error") instanceof JsonObject texts && texts.has("en"))) {
-                return new Response(status, body, Optional.empty());
+                return new Response(status, body, Optional.empty(), false);
             }
             String english = texts.text("en", "");
             Phrase error = Phrase.computed(language -> texts.text(language.toString(), english));
             String plain = envelope.has("data") ? body : envelope.scalar("message").orElse(body);
-            return new Response(status, plain, Optional.of(error));
+            return new Response(status, plain, Optional.of(error), texts.text("code", "").equals("not-found"));
         }
 
         /**
@@ -392,7 +392,7 @@ public final class NodeClient {
                     message.plus(
                             new Phrase(" (pharos namespace list shows the existing namespaces)"));
         }
-        return new PhrasedException(message);
+        return response.isNotFound() ? new NotFoundException(message) : new PhrasedException(message);
     }
 
     /**

@@ -191,7 +191,7 @@ public final class ConfigCli {
     @Command(
             description = "List the history of a configuration, newest first.",
             footer = "  pharos config history app.yaml --group shop")
-    void history(@Mixin NodeCommand command, @Mixin ConfigOptions options) throws IOException {
+    int history(@Mixin NodeCommand command, @Mixin ConfigOptions options) throws IOException {
         List<JsonObject> rows =
                 command.node()
                         .pages(
@@ -211,6 +211,11 @@ public final class ConfigCli {
                         new Phrase("KIND"),
                         one -> Words.translated(one.text("publishType", ""), KINDS))
                 .print();
+return rows.isEmpty() ? command.negative(Phrase.of("pharos: ").plus(noHistory(options))) : 0;
+}
+
+static Phrase noHistory(ConfigOptions options) {
+return new Phrase("there is no history of {name}").with("name", options);
     }
 
     /** Reports that a configuration has no main version, and returns the exit code. */

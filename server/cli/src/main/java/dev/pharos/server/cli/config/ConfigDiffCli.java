@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.config;
 
+import dev.pharos.server.cli.client.NotFoundException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.change.ConfigOptions;
@@ -65,7 +66,7 @@ final class ConfigDiffCli implements Callable<Integer> {
                         .orElse("");
         List<Phrase> lines =
                 file.toString().isEmpty()
-                        ? LineDiff.between(before(ops.node()), now)
+                        ? LineDiff.between(version.isPresent() ? versionOf(ops.node(), version.get()) : beforeLastChange(ops.node()), now)
                         : LineDiff.between(now, content.read(file));
         command.result(
                 json -> json.flag("same", lines.isEmpty()).texts("lines", Words.english(lines)));
@@ -73,28 +74,29 @@ final class ConfigDiffCli implements Callable<Integer> {
         return lines.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
-    private String before(NodeClient node) throws IOException {
-        Optional<String> number = version;
-        if (number.isEmpty()) {
-            Map<String, String> newest =
-                    Map.of("search", "accurate", "pageNo", "1", "pageSize", "1");
-            List<JsonObject> rows =
-                    node.object(ConfigCli.HISTORY, options.toParameters(newest))
-                            .objects("pageItems");
-            if (rows.isEmpty()) {
-                throw new PhrasedException(
-                        new Phrase("there is no history of {name}").with("name", options));
-            }
-            // "I" (insert) means that the last change created the configuration, so compare with an
-            // empty text. Unlike other history rows, an insert row holds the new content and not
-            // the previous content.
-            if (rows.getFirst().text("opType", "").strip().equals("I")) {
-                return "";
-            }
-            number = rows.getFirst().text("id");
+    /**
+     * Returns the content that the change with this ID has published, or the content that it has
+     * removed. The console shows the same content for that row of the history.
+     */
+    private String versionOf(NodeClient node, String id) throws IOException {
+        Phrase missing = new Phrase("the history of {name} has no version {id}").with("name", options).with("id", id);
+        Map<String, String> query = options.toParameters(Map.of("nid", id, "namespaceId", options.key().namespace().id()));
+        JsonObject change = node.object("/v2/cs/history/detail", query).object("data").orElseThrow(() -> new NotFoundException(missing));
+        boolean isRemoval = change.text("opType", "").strip().equals("D");
+        return change.text(isRemoval ? "originalContent" : "updatedContent").orElseThrow(() -> new NotFoundException(missing));
+    }
+
+    private String beforeLastChange(NodeClient node) throws IOException {
+        Map<String, String> newest = Map.of("search", "accurate", "pageNo", "1", "pageSize", "1");
+        List<JsonObject> rows = node.object(ConfigCli.HISTORY, options.toParameters(newest)).objects("pageItems");
+        if (rows.isEmpty()) {
+            throw new NotFoundException(ConfigCli.noHistory(options));
         }
-        return node.object(
-                        ConfigCli.HISTORY, options.toParameters(Map.of("nid", number.orElse(""))))
-                .text("content", "");
+        // The row of an insert holds the new content. All other rows hold the previous content.
+        if (rows.getFirst().text("opType", "").strip().equals("I")) {
+            return "";
+        }
+        Map<String, String> row = Map.of("nid", rows.getFirst().text("id", ""));
+        return node.object(ConfigCli.HISTORY, options.toParameters(row)).text("content", "");
     }
 }

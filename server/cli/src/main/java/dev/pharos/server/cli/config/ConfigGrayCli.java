@@ -201,7 +201,8 @@ final class ConfigGrayCli implements Callable<Integer> {
                                                 + " content")
                                 .with("name", options));
             }
-            form.put("content", text);
+            new StoredConfigs(ops).warnUnlessCreated(options.key().namespace(), command);
+form.put("content", text);
         }
         ops.change("PUT", GRAY, form, words());
         command.line(

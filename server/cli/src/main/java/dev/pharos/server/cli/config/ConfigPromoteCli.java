@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.config;
 
+import dev.pharos.server.cli.client.NotFoundException;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
@@ -127,8 +128,7 @@ final class ConfigPromoteCli implements Callable<Integer> {
         for (String name : names) {
             List<ConfigPair> found = sources.stream().filter(one -> isNamed(one, name)).toList();
             if (found.isEmpty()) {
-                throw new PhrasedException(
-                        new Phrase("there is no configuration {name} in {namespace}")
+                throw new NotFoundException(new Phrase("there is no configuration {name} in {namespace}")
                                 .with("name", name)
                                 .with("namespace", namespaces.from().id()));
             }

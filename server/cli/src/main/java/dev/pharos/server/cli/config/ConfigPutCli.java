@@ -126,7 +126,8 @@ final class ConfigPutCli implements Callable<Integer> {
                 .or(() -> ConfigTypes.ofName(options.dataId()))
                 .ifPresent(name -> form.put("type", name));
         check(ConfigContent.of(text, form.getOrDefault("type", ""), ""));
-        if (request.isPresent()) {
+        stored.warnUnlessCreated(options.key().namespace(), command);
+if (request.isPresent()) {
             return propose(ops, text, request.get());
         }
         waiting.requireSupport(ops, options.key());

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.request;
 
+import dev.pharos.server.cli.client.NotFoundException;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -86,8 +87,7 @@ final class RequestFiles {
             // Fails if the configuration to remove does not exist. The node would silently skip the
             // removal, so a mistyped name would go unnoticed.
             if (new StoredConfigs(ops).find(key).isEmpty()) {
-                throw new PhrasedException(
-                        new Phrase("--remove: there is no configuration {name}").with("name", key));
+                throw new NotFoundException(new Phrase("--remove: there is no configuration {name}").with("name", key));
             }
             edits.add(Edit.removal(key));
         }

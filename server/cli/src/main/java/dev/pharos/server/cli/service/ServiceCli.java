@@ -233,18 +233,16 @@ public final class ServiceCli {
                 "  pharos service history orders --group shop",
                 "  pharos service history orders --address 10.0.0.7:8080 --json"
             })
-    void history(@Mixin NodeCommand command, @Mixin EventQuery query) throws IOException {
+    int history(@Mixin NodeCommand command, @Mixin EventQuery query) throws IOException {
         JsonObject history = data(command, "/v3/admin/ns/service/history", query.parameters());
         List<JsonObject> events = history.objects("pageItems");
+int status = events.isEmpty() ? ExitCodes.NEGATIVE : 0;
         List<String> silent = history.texts("silentNodes");
         if (command.json()) {
             command.result(
                     json ->
                             json.objects("events", events, JsonWriter::members)
-                                    .texts("silentNodes", silent));
-            return;
-        }
-        command.listing(events)
+                                    .texts("silentNodes", silent)); return status; } command.listing(events)
                 .column(new Phrase("TIME"), ServiceCli::time)
                 .column(new Phrase("INSTANCE"), ServiceCli::address)
                 .column(new Phrase("EVENT"), EventText::kind)
@@ -277,6 +275,7 @@ public final class ServiceCli {
                                             + " their clients received: {nodes}")
                             .with("nodes", Phrase.list(unknown)));
         }
+return status;
     }
 
     /** The options that select the events for {@code history}. */
