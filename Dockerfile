@@ -43,5 +43,5 @@ VOLUME /home/nacos/data
 EXPOSE 8848 9848 7848
 STOPSIGNAL SIGTERM
 HEALTHCHECK --interval=30s --timeout=10s \
-    CMD /home/nacos/bin/pharos status || exit 1
+    CMD PHAROS_SERVER= /home/nacos/bin/pharos status || exit 1
 ENTRYPOINT ["/home/nacos/bin/startup.sh", "--foreground"]

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli;
 
+import java.util.Optional;
 import dev.pharos.server.cli.client.NotFoundException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -95,9 +96,9 @@ public final class CliMain implements LanguageChoice {
                     MigrateCli.class,
                     BackupCli.class,
                     RestoreCli.class,
-                    CompletionCli.class);
+                    DemoCli.class, VersionCli.class, CompletionCli.class);
 
-    private final Language language;
+private final Language language;
 
     CliMain(Language language) {
         this.language = language;
@@ -193,14 +194,12 @@ public final class CliMain implements LanguageChoice {
     private static int misunderstood(ParameterException wrong, String[] words) {
         CommandLine command = wrong.getCommandLine();
         String name = command.getCommandSpec().qualifiedName();
-        List<String> near =
-                wrong instanceof UnmatchedArgumentException unknown
-                        ? unknown.getSuggestions()
-                        : List.of();
+        Optional<String> near = wrong instanceof UnmatchedArgumentException unknown
+? unknown.getUnmatched().stream().findFirst().flatMap(word -> Suggestions.of(word, command.getCommandSpec())) : Optional.empty();
         Phrase remedy =
                 near.isEmpty()
                         ? new Phrase(" (see {command} --help)").with("command", name)
-                        : new Phrase(" (did you mean {word}?)").with("word", near.getFirst());
+                        : new Phrase(" (did you mean {word}?)").with("word", near.get());
         // Picocli stops at the first error, so it may not have read --json yet.
         List<String> given = List.of(words);
         Language chosen =

@@ -54,7 +54,8 @@ public record LoadedSettings(
                     "PHAROS_KEY_PASSWORD",
                     "PHAROS_LANGUAGE",
                     "PHAROS_PASSWORD",
-                    "PHAROS_USER");
+                    "PHAROS_SERVER",
+"PHAROS_USER");
 
     /**
      * Matches the environment variables that Kubernetes and Docker set automatically for each of

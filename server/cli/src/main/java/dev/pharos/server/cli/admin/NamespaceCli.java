@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.admin;
 
+import dev.pharos.server.spi.PhrasedException;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -24,10 +25,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Command {@code namespace}: lists, creates and protects namespaces. */
+/** Command {@code namespace}: lists, creates, removes and protects namespaces. */
 @Command(
         name = "namespace",
-        description = "List, create and protect namespaces, and turn their syntax check on or off.",
+        description = "List, create, remove and protect namespaces, and turn their syntax check on or off.",
         footer = {
             "  pharos namespace list",
             "  pharos namespace create prod",
@@ -36,7 +37,8 @@ import picocli.CommandLine.Parameters;
             "  pharos namespace check-syntax test"
         })
 public final class NamespaceCli {
-    private static final String PROTECTION = "/namespace/protection";
+    private static final String NAMESPACE = "/v3/admin/core/namespace";
+private static final String PROTECTION = "/namespace/protection";
 
     private static final String SYNTAX_CHECK = "/namespace/syntax-check";
     private static final String ID = "The ID of the namespace.";
@@ -136,10 +138,29 @@ public final class NamespaceCli {
         NodeClient node = command.node();
         node.object(
                 node.post(
-                        "/v3/admin/core/namespace",
+                        NAMESPACE,
                         Map.of("namespaceId", id, "namespaceName", name.orElse(id))));
         command.line(new Phrase("created the namespace {namespace}").with("namespace", id));
         command.result(json -> json.text("namespaceId", id));
+    }
+
+    @Command(
+            description = "Remove a namespace. Its configurations and services are not removed. The namespace stays in the list until it is empty.",
+            footer = "  pharos namespace remove test")
+    void remove(@Mixin NodeCommand command, @Parameters(paramLabel = "ID", description = ID) String id) throws IOException {
+        if (Namespace.of(id).isPublic()) {
+            throw new PhrasedException(new Phrase("the namespace public cannot be removed"));
+        }
+        StoredConfigs stored = new StoredConfigs(command.ops());
+        stored.requireCreated(Namespace.of(id));
+        NodeClient node = command.node();
+        node.requireSuccess(node.delete(NAMESPACE, Map.of("namespaceId", id)));
+        boolean isRemoved = !stored.isCreated(Namespace.of(id));
+        Phrase outcome = isRemoved
+                ? new Phrase("removed the namespace {namespace}")
+                : new Phrase("the namespace {namespace} still has configurations or services. It will be removed when it is empty");
+        command.line(outcome.with("namespace", id));
+        command.result(json -> json.text("namespaceId", id).flag("removed", isRemoved));
     }
 
     @Command(

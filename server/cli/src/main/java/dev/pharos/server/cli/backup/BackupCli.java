@@ -123,7 +123,7 @@ public final class BackupCli implements Callable<Integer> {
                 }
             }
         }
-        command.node().download(PATH, part);
+        command.node().download("POST", PATH, part);
         return false;
     }
 

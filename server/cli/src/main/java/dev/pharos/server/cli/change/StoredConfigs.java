@@ -169,7 +169,8 @@ private static final String NAMESPACES = "/v1/console/namespaces";
         return all;
     }
 
-    private boolean isCreated(Namespace namespace) throws IOException {
+    /** Returns whether the namespace is the public namespace or was created. */
+public boolean isCreated(Namespace namespace) throws IOException {
         return namespace.isPublic()
                 || namespaces().stream()
                         .anyMatch(one -> Namespace.of(one.text("namespace", "")).equals(namespace));

@@ -399,10 +399,9 @@ public final class NodeClient {
      * Downloads a body of any size into a file. Fails with the node's message if the response is an
      * error.
      */
-    public void download(String path, Path to) throws IOException {
-        HttpURLConnection connection = open("POST", path);
-        connection.setDoOutput(true);
-        connection.setFixedLengthStreamingMode(0);
+    public void download(String method, String path, Path to) throws IOException {
+HttpURLConnection connection = open(method, path);
+if (method.equals("POST")) { connection.setDoOutput(true); connection.setFixedLengthStreamingMode(0); }
         Response refusal;
         try {
             if (connection.getResponseCode() == HttpURLConnection.HTTP_OK) {
@@ -420,7 +419,7 @@ public final class NodeClient {
             }
             refusal = Response.of(connection.getResponseCode(), body(connection));
             if (isAtRoot(refusal)) {
-                download(path, to);
+                download(method, path, to);
                 return;
             }
         } catch (ConnectException | UnknownHostException e) {

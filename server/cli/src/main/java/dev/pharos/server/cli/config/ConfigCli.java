@@ -39,6 +39,7 @@ import picocli.CommandLine.Option;
             ConfigCompareCli.class,
             ConfigPromoteCli.class,
             ConfigImportCli.class,
+ConfigExportCli.class,
             ConfigPullCli.class,
             ConfigSyncCli.class,
             ConfigRollbackCli.class,

@@ -36,6 +36,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** The command {@code doctor}, which prints the problems of a running or stopped node. */
@@ -127,7 +128,11 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
                     new Phrase("--language {language} (expected: en or zh)")
                             .with("language", language.get()));
         }
-        List<ReportedFinding> findings =
+        ParseResult given = spec.commandLine().getParseResult();
+if (!given.hasMatchedOption("--data") && !given.hasMatchedOption("--home")) {
+server = server.or(NodeCommand::serverOfEnvironment);
+}
+List<ReportedFinding> findings =
                 server.isPresent() ? ofServer(server.get()) : ofFolder(start.dataOfStart());
         List<JsonObject> shown = findings.stream().map(ReportedFinding::json).toList();
         format.result(

@@ -1,0 +1,75 @@
+package dev.pharos.server.cli.config;
+
+import java.util.concurrent.Callable;
+import dev.pharos.core.command.Command;
+import java.nio.file.Files;
+import dev.pharos.server.api.http.Forms;
+import java.io.IOException;
+import java.util.Map;
+import picocli.CommandLine.Mixin;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.options.NodeCommand;
+import dev.pharos.server.cli.client.NotFoundException;
+import java.util.Objects;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import java.nio.file.Path;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
+import dev.pharos.server.cli.change.StoredConfigs;
+import java.util.TreeMap;
+/** The command {@code config export}, which writes the zip file that {@code config import} reads. */
+@Command(
+        name = "export",
+        description = "Export configurations to a new zip file, which Pharos and Nacos can import. Gray releases are not exported.",
+        footer = {
+            "  pharos config export export.zip --namespace test",
+            "  pharos config export shop.zip --group 'shop*'"
+        })
+final class ConfigExportCli implements Callable<Integer> {
+    @Mixin private NodeCommand command = new NodeCommand();
+
+    @Parameters(paramLabel = "ZIP", description = "The exported file.")
+    private Path file = Path.of("");
+
+    @Option(names = "--data-id", paramLabel = "NAME", description = "Only these data IDs; * is a wildcard.")
+    private String dataId = "";
+
+    @Option(names = "--group", paramLabel = "NAME", description = "Only these groups; * is a wildcard.")
+    private String group = "";
+
+    @Option(names = "--namespace", paramLabel = "ID", description = "The namespace (default: public).")
+    private String namespace = "";
+
+    @Override
+    public Integer call() throws IOException {
+        if (Files.exists(file)) {
+            throw new PhrasedException(new Phrase("{file} exists already (remove it, or choose another name)").with("file", file));
+        }
+        Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
+        if (!Files.isDirectory(folder)) {
+            throw new PhrasedException(new Phrase("the folder of {file} does not exist").with("file", file));
+        }
+        NodeClient node = command.node();
+        Map<String, String> search = Map.of("tenant", namespace, "group", group, "dataId", dataId);
+        Map<String, String> first = new TreeMap<>(search);
+        first.putAll(Map.of("search", "blur", "pageNo", "1", "pageSize", "1"));
+        if (node.object(StoredConfigs.CONFIGS, first).objects("pageItems").isEmpty()) {
+            new StoredConfigs(command.ops()).requireKnown(Namespace.of(namespace));
+            throw new NotFoundException(new Phrase("nothing was exported: no configuration was found"));
+        }
+        // Only the owner can read a temporary file, and a broken download leaves no half zip file.
+        Path part = Files.createTempFile(folder, "export", ".part");
+        try {
+            String query = Forms.encode(Forms.with(search, "exportV2", true));
+            node.download("GET", StoredConfigs.CONFIGS + "?" + query, part);
+            Files.move(part, file);
+        } finally {
+            Files.deleteIfExists(part);
+        }
+        command.line(new Phrase("exported the configurations to {file}").with("file", file));
+        command.result(json -> json.text("file", file.toString()));
+        return 0;
+    }
+}
