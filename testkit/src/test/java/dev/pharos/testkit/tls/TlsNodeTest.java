@@ -249,7 +249,7 @@ final class TlsNodeTest {
         return NodeAssembly.start(
                 runtime,
                 settings,
-                new NodeComponents(
+                new NodeComponents(Optional.empty(),
                         () ->
                                 DataFolderStorage.open(
                                         ComponentSettings.standard().raft(folder.resolve(id), id),

@@ -92,7 +92,7 @@ final class NodeRunner implements AutoCloseable {
             closing.push(runtime::close);
             runtime.tasks()
                     .execute(() -> HostAddressDetector.warning(settings).ifPresent(LOG::warn));
-            Findings findings = new FindingRegistry();
+            Findings findings = FindingRegistry.ofStartingNode(runtime);
             OpenFileLimit.ofThisProcess().finding().ifPresent(findings::report);
             new TlsPorts(settings).reportPlainText(findings);
             loaded.findings().forEach(findings::report);
@@ -113,7 +113,7 @@ final class NodeRunner implements AutoCloseable {
             Optional<OperatorAccess> operator =
                     Optional.of(OperatorAccess.generate(folder, settings));
             var components =
-                    new NodeComponents(
+                    new NodeComponents(Optional.of(StoreMarkFile.addressOf(decided)).filter(one -> !one.isEmpty()),
                             store.guard(storage),
                             Optional.of(folder.ephemeralSnapshot()),
                             Optional.of(new StoreBeginningFile(folder.path())),
@@ -133,7 +133,7 @@ final class NodeRunner implements AutoCloseable {
                             settings,
                             assembly.endpoints(),
                             cluster.map(ClusterRuntime::self),
-                            new Banner.Folders(folder.path(), logFolder),
+                            new Banner.Folders(folder.path(), logFolder),components.database(),
                             assembly.readiness(),
                             ConsoleFiles.isBuilt());
             folder.writeAddresses(banner.addresses(), banner.localUrl());

@@ -50,7 +50,7 @@ final class BannerTest {
                         Settings.standard(),
                         new AdvertisedEndpoints("", "a", 1, 2),
                         Optional.empty(),
-                        new Banner.Folders(Path.of("data"), Path.of("logs")),
+                        new Banner.Folders(Path.of("data"), Path.of("logs")),Optional.empty(),
                         readiness,
                         hasConsole)
                 .text();

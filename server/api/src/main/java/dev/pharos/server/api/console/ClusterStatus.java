@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param noDatabaseMillis how long this node has been unable to use its database. Absent if it can.
  * @param hasHadDatabase comes with noDatabaseMillis. False if this node has not used its database
  *     since it started.
+ * @param database the address and the name of this node's database. Absent if it uses none.
  */
 public record ClusterStatus(
         boolean standalone,
@@ -41,7 +42,7 @@ public record ClusterStatus(
         Optional<Duration> noLeaderMillis,
         Optional<Boolean> hasHadLeader,
         Optional<Duration> noDatabaseMillis,
-        Optional<Boolean> hasHadDatabase) {
+        Optional<Boolean> hasHadDatabase, Optional<String> database) {
     /**
      * One node.
      *

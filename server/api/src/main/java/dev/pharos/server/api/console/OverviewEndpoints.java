@@ -41,7 +41,7 @@ public record OverviewEndpoints(
         ClientDirectory clients,
         Diagnosis diagnosis,
         ChangeStreams changes,
-        AccountService accounts)
+        AccountService accounts, Optional<String> database)
         implements Endpoints {
 
     /**
@@ -151,6 +151,6 @@ public record OverviewEndpoints(
                 noLeader,
                 noLeader.map(_ -> dataAge.hasHadLeader()),
                 noDatabase,
-                noDatabase.map(_ -> dataAge.hasHadDatabase()));
+                noDatabase.map(_ -> dataAge.hasHadDatabase()), database);
     }
 }

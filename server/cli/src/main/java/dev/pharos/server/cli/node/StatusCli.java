@@ -73,7 +73,8 @@ public final class StatusCli implements Callable<Integer> {
                         || health.text("status", "").equals("DEGRADED")
                         || findings.stream().anyMatch(one -> one.lacksKeyAt(self));
         List<JsonObject> members = node.object("/v1/core/cluster/nodes", Map.of()).objects("data");
-        command.result(
+        Optional<String> database = database(node);
+command.result(
                 json ->
                         json.text("address", node.base())
                                 .text("status", up.english())
@@ -81,7 +82,7 @@ public final class StatusCli implements Callable<Integer> {
                                 .text("durableWrites", refused.isEmpty() ? "taken" : "refused")
                                 .text("cause", refused.orElse(Phrase.EMPTY).english())
                                 .text("refusedOnly", only.orElse(""))
-                                .text("mode", mode)
+                                .text("mode", mode).textOrNull("database", database)
                                 .flag("loginUnused", isUnused)
                                 .text("wire", state.text("version", ""))
                                 .number("services", counts.number("serviceCount", 0))
@@ -103,7 +104,8 @@ public final class StatusCli implements Callable<Integer> {
                 .column(new Phrase("INSTANCES"), one -> one.text("instanceCount", "0"))
                 .column(new Phrase("CLIENTS"), one -> one.text("clientCount", "0"))
                 .print();
-        if (refused.isPresent()) {
+        database.ifPresent(one -> command.line(new Phrase("database: {place}").with("place", one)));
+if (refused.isPresent()) {
             Phrase reason = shorten(refused.get(), findings, one -> one.refusesWritesAt(self));
             command.line(refusalLine(only, reason));
         }
@@ -146,6 +148,12 @@ public final class StatusCli implements Callable<Integer> {
     private static JsonObject health(NodeClient node) throws IOException {
         NodeClient.Response response = node.find("/actuator/health", Map.of());
         return Json.parse(response.isSuccess() ? response.body() : "{}");
+    }
+
+    /** Returns the node's database. A node tells its address only to a caller who has logged in. */
+    private static Optional<String> database(NodeClient node) throws IOException {
+        NodeClient.Response response = node.find("/v3/console/ops/cluster", Map.of());
+        return response.isSuccess() ? node.data(node.object(response)).text("database") : Optional.empty();
     }
 
     /** Replaces the text of a problem with a reference, if a finding explains that problem. */

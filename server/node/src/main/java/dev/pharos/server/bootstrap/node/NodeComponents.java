@@ -12,6 +12,7 @@ import java.util.Optional;
 /**
  * The replaceable components of a node, such as its storage and its cluster connection.
  *
+ * @param database the address of the database without a login, or empty if the node uses none
  * @param storageFactory opens the durable storage
  * @param ephemeralSnapshot the file that preserves ephemeral instances across a restart, or empty
  *     if they are not preserved
@@ -23,7 +24,7 @@ import java.util.Optional;
  * @param operator the credentials of the data folder's owner
  * @param hasher hashes and verifies passwords
  */
-public record NodeComponents(
+public record NodeComponents(Optional<String> database,
         DurableStorage.Factory storageFactory,
         Optional<Path> ephemeralSnapshot,
         Optional<StoreBeginningFile> storeBeginning,

@@ -243,8 +243,7 @@ final class WebConsole {
                         this::refusals,
                         clients,
                         diagnosis,
-                        changes,
-                        services.accounts().accounts()),
+                        changes, services.accounts().accounts(), node.components().database()),
                 new ConsoleServiceEndpoints(
                         services.catalog(),
                         services.instances(),

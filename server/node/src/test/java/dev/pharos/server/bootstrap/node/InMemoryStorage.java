@@ -37,7 +37,7 @@ public record InMemoryStorage(ConfigHistoryStore historyStore) implements Durabl
 
     public static NodeComponents components(
             DurableStorage.Factory storage, Findings findings, Optional<OperatorAccess> operator) {
-        return new NodeComponents(
+        return new NodeComponents(Optional.empty(),
                 storage,
                 Optional.empty(),
                 Optional.empty(),
