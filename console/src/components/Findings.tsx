@@ -32,26 +32,58 @@ export const keyOf = ({ name, place, summary }: Finding) => `${name} ${place} ${
 
 const isSevere = ({ urgent, outage }: Finding) => urgent === true || outage === true;
 
-/** A finding, and the findings that follow from it. */
+/** The findings of one box: a finding, its reports by other nodes, and the findings that follow from them. */
 interface Group {
   cause: Finding;
+  repeats: Finding[];
   consequences: Finding[];
 }
 
+/** Returns whether other nodes report the finding of a group. Two problems of one node stay apart. */
+const isRepeat = ({ name, nodes = [] }: Finding, { cause, repeats }: Group) =>
+  name === cause.name &&
+  nodes.length > 0 &&
+  [cause, ...repeats].every((one) => !one.nodes?.some((node) => nodes.includes(node)));
+
 function groupsOf(findings: Finding[]) {
   const groups: Group[] = [];
+  let last: Group | undefined;
   for (const finding of findings) {
-    const group = finding.consequence ? groups.at(-1) : undefined;
-    if (group) group.consequences.push(finding);
-    else groups.push({ cause: finding, consequences: [] });
+    if (finding.consequence && last) {
+      last.consequences.push(finding);
+      continue;
+    }
+    last = groups.find((group) => isRepeat(finding, group));
+    if (last) {
+      last.repeats.push(finding);
+    } else {
+      last = { cause: finding, repeats: [], consequences: [] };
+      groups.push(last);
+    }
   }
   return groups;
 }
 
+const isAdvice = ({ cause, consequences }: Group) => [cause, ...consequences].every((one) => one.advice);
+
+const distinct = (texts: string[]) => [...new Set(texts)];
+
+function Lines({ texts }: { texts: string[] }) {
+  return distinct(texts).map((text) => (
+    <div key={text}>
+      <WithCode text={text} />
+    </div>
+  ));
+}
+
 /** Shows what is broken and what to do. The details and the steps of a recovery are folded away. */
-function FindingAlert({ cause, consequences, status }: Group & { status: ClusterStatus }) {
+function FindingAlert({ group, status }: { group: Group; status: ClusterStatus }) {
+  const { cause, repeats, consequences } = group;
   const { t, language } = useTranslation();
-  const { place, summary, action, details } = textOf(cause, language);
+  const texts = [cause, ...repeats].map((one) => textOf(one, language));
+  const { action } = textOf(cause, language);
+  const details = texts.flatMap((one) => one.details);
+  const places = distinct(texts.map((one) => one.place)).join(', ');
   const { isAdmin } = useSession();
   const { namespaceId } = useScope();
   const { noLeaderSince, noDatabaseSince } = useFreshness();
@@ -60,18 +92,15 @@ function FindingAlert({ cause, consequences, status }: Group & { status: Cluster
     : [noLeaderSince, status.hasHadLeader];
   return (
     <Alert
-      type={isSevere(cause) ? 'error' : 'warning'}
+      type={isSevere(cause) ? 'error' : isAdvice(group) ? 'info' : 'warning'}
       showIcon
       className="compact"
-      title={<WithCode text={summary} />}
+      title={<Lines texts={texts.map((one) => one.summary)} />}
       description={
         <>
           <b>{t('What to do')}</b> <WithCode text={action} />
-          {consequences.map((one) => (
-            <div key={keyOf(one)}>
-              <WithCode text={textOf(one, language).summary} />
-            </div>
-          ))}
+          <Lines texts={texts.map((one) => one.action).filter((text) => text !== action)} />
+          <Lines texts={consequences.map((one) => textOf(one, language).summary)} />
           {cause.refusesWrites && staleSince !== undefined && (
             <div>
               <Age since={staleSince} isNodeStart={wasInSync === false} />
@@ -90,15 +119,11 @@ function FindingAlert({ cause, consequences, status }: Group & { status: Cluster
           {details.length > 0 && (
             <details>
               <summary>{t('All details')}</summary>
-              {details.map((text) => (
-                <div key={text}>
-                  <WithCode text={text} />
-                </div>
-              ))}
+              <Lines texts={details} />
             </details>
           )}
           <div className="muted">
-            {plain(cause.name)} · {plain(place)}
+            {plain(cause.name)} · {plain(places)}
             {cause.since && ` · ${clock(new Date(cause.since).getTime())}`}
           </div>
         </>
@@ -107,7 +132,21 @@ function FindingAlert({ cause, consequences, status }: Group & { status: Cluster
   );
 }
 
-/** Conditions that an operator should resolve. */
+/** Risks of a cluster in which everything works. Pages show them below their numbers. */
+export function Advice({ status }: { status: ClusterStatus }) {
+  return (
+    <div className="findings advice">
+      {groupsOf(status.findings)
+        .filter(isAdvice)
+        .map((group) => (
+          <FindingAlert key={keyOf(group.cause)} status={status} group={group} />
+        ))}
+      <OpenAccess type="info" />
+    </div>
+  );
+}
+
+/** Conditions that an operator should resolve now. */
 export function Findings({ status, withReviews }: { status: ClusterStatus; withReviews?: true }) {
   const { t } = useTranslation();
   const { findings } = status;
@@ -138,7 +177,8 @@ export function Findings({ status, withReviews }: { status: ClusterStatus; withR
   const alertsOf = (severe: boolean) =>
     groupsOf(findings)
       .filter(({ cause }) => isSevere(cause) === severe)
-      .map((group) => <FindingAlert key={keyOf(group.cause)} status={status} {...group} />);
+      .filter((group) => !isAdvice(group))
+      .map((group) => <FindingAlert key={keyOf(group.cause)} status={status} group={group} />);
   return (
     <div className="findings">
       {alertsOf(true)}
@@ -162,7 +202,6 @@ export function Findings({ status, withReviews }: { status: ClusterStatus; withR
       {more > 0 && <span className="muted">{t('and {count} more', { count: more })}</span>}
       {alertsOf(false)}
       <WaitingReviews requests={waiting} />
-      <OpenAccess />
     </div>
   );
 }

@@ -10,12 +10,12 @@ export function useOpenAccess(): boolean {
 }
 
 /** Warns that permissions do not apply to clients, unless clients have to log in. */
-export function OpenAccess({ className = '' }: { className?: string }) {
+export function OpenAccess({ className = '', type = 'warning' }: { className?: string; type?: 'info' | 'warning' }) {
   const { t } = useTranslation();
   if (!useOpenAccess()) return null;
   return (
     <Alert
-      type="warning"
+      type={type}
       showIcon
       className={`compact ${className}`}
       title={t('Clients need no login, so permissions do not apply to them.')}

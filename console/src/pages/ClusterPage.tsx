@@ -4,7 +4,7 @@ import { readCluster } from '../api/cluster';
 import type { ClusterNode } from '../api/types';
 import { useFreshness } from '../app/freshness';
 import { DataTable } from '../components/DataTable';
-import { Findings } from '../components/Findings';
+import { Advice, Findings } from '../components/Findings';
 import { Heading } from '../components/Heading';
 import { RoleTag } from '../components/RoleTag';
 import { plain } from '../components/text';
@@ -115,6 +115,7 @@ export default function ClusterPage() {
       )}
       <h2>{t('Findings')}</h2>
       {status && <Findings status={status} />}
+      {status && <Advice status={status} />}
     </>
   );
 }

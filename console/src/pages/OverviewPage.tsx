@@ -6,7 +6,7 @@ import { readCluster } from '../api/cluster';
 import { readOverview } from '../api/overview';
 import { useScope, useSession } from '../app/session';
 import { Failure } from '../components/Failure';
-import { Findings } from '../components/Findings';
+import { Advice, Findings } from '../components/Findings';
 import { Heading } from '../components/Heading';
 import { InNamespace } from '../components/NamespaceTag';
 import { pathIn } from '../components/paths';
@@ -55,6 +55,7 @@ export default function OverviewPage() {
           note={t('All namespaces together')}
         />
       </div>
+      {cluster.data && <Advice status={cluster.data} />}
       {now.services === 0 && now.configs === 0 && (
         <section className="card welcome">
           <FirstInstance />
