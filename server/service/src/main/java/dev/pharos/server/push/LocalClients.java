@@ -65,9 +65,9 @@ public record LocalClients(
     public CompletionStage<Listeners> allListeners(List<ConfigKey> keys) {
         if (dispatcher.answeredPolls().isIncomplete()) {
             return CompletableFuture.completedStage(
-                    new Listeners(List.of(), List.of(connections.load().node())));
+                    new Listeners(List.of(), List.of(connections.load().node()), List.of()));
         }
-        return dispatcher.listeners(keys).thenApply(all -> new Listeners(List.of(all), List.of()));
+        return dispatcher.listeners(keys).thenApply(all -> new Listeners(List.of(all), List.of(), List.of()));
     }
 
     @Override

@@ -166,7 +166,10 @@ public record DeliveryWait(
                     new Phrase("  node {node} does not answer, so its listeners are unknown")
                             .with("node", node));
         }
-        return lines;
+        for (String node : delivery.stoppedNodes()) {
+lines.add(new Phrase("  node {node} is stopped; its clients are counted only if they have moved to another node").with("node", node));
+}
+return lines;
     }
 
     /** Returns the address of a listener, with its port if that is known. */

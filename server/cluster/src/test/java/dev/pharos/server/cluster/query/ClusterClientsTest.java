@@ -269,7 +269,7 @@ final class ClusterClientsTest {
                                                                     one.md5(),
                                                                     Listener.Presence.AWAY))
                                             .toList())
-                    .thenApply(all -> new Listeners(List.of(all), List.of()));
+                    .thenApply(all -> new Listeners(List.of(all), List.of(), List.of()));
         }
 
         @Override
