@@ -113,6 +113,26 @@ test('an outage comes first among the findings, and commands appear as code', as
   await page.unrouteAll({ behavior: 'wait' });
 });
 
+test('a finding of three nodes is one box, and advice leaves the numbers on a small screen', async () => {
+  const page = await open('configs');
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.route('**/ops/cluster*', async (route) => {
+    const json = (await (await route.fetch()).json()) as { data: { findings: object[] } };
+    json.data.findings = ['peer-port-open', 'disk-nearly-full', 'plain-text-accepted'].flatMap((name) =>
+      ['a', 'b', 'c'].map((place) => ({ name, place, nodes: [place], cause: name, remedy: 'fix', advice: true })),
+    );
+    await route.fulfill({ json });
+  });
+  await page.getByRole('link', { name: 'Overview' }).click();
+  await page.reload();
+  await page.locator('.ant-alert-info').getByText('peer-port-open · a, b, c').waitFor();
+  const figures = await page.locator('.figures').boundingBox();
+  const advice = await page.locator('.advice').boundingBox();
+  expect(figures?.y).toBeLessThan(advice?.y ?? 0);
+  await look(page, 'overview-advice');
+  await page.unrouteAll({ behavior: 'wait' });
+});
+
 test('a service shows its neighbours, and its last instance names the callers', async () => {
   onTestFinished(await registerOverGrpc(namespaceId, 'gateway', 81, subscribe('orders')));
   onTestFinished(await registerOverGrpc(namespaceId, 'billing', 82, subscribe('orders', 'mail')));

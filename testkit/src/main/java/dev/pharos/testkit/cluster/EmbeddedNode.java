@@ -103,7 +103,8 @@ public final class EmbeddedNode implements TestNode {
                                 Optional.empty())
                         .over(() -> DataFolderStorage.open(log, Optional.empty()));
         var components =
-                new NodeComponents(Optional.empty(),
+                new NodeComponents(
+                        Optional.empty(),
                         storage,
                         Optional.empty(),
                         Optional.of(new StoreBeginningFile(folder.path())),

@@ -249,7 +249,8 @@ final class TlsNodeTest {
         return NodeAssembly.start(
                 runtime,
                 settings,
-                new NodeComponents(Optional.empty(),
+                new NodeComponents(
+                        Optional.empty(),
                         () ->
                                 DataFolderStorage.open(
                                         ComponentSettings.standard().raft(folder.resolve(id), id),

@@ -1,7 +1,5 @@
 package dev.pharos.server.cli;
 
-import java.util.Optional;
-import dev.pharos.server.cli.client.NotFoundException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.Language;
@@ -19,6 +17,7 @@ import dev.pharos.server.cli.admin.WebhookCli;
 import dev.pharos.server.cli.backup.BackupCli;
 import dev.pharos.server.cli.backup.RestoreCli;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.client.NotFoundException;
 import dev.pharos.server.cli.config.ConfigCli;
 import dev.pharos.server.cli.link.LinkCli;
 import dev.pharos.server.cli.migrate.MigrateCli;
@@ -36,6 +35,7 @@ import dev.pharos.server.logging.LogText;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -96,9 +96,11 @@ public final class CliMain implements LanguageChoice {
                     MigrateCli.class,
                     BackupCli.class,
                     RestoreCli.class,
-                    DemoCli.class, VersionCli.class, CompletionCli.class);
+                    DemoCli.class,
+                    VersionCli.class,
+                    CompletionCli.class);
 
-private final Language language;
+    private final Language language;
 
     CliMain(Language language) {
         this.language = language;
@@ -194,8 +196,12 @@ private final Language language;
     private static int misunderstood(ParameterException wrong, String[] words) {
         CommandLine command = wrong.getCommandLine();
         String name = command.getCommandSpec().qualifiedName();
-        Optional<String> near = wrong instanceof UnmatchedArgumentException unknown
-? unknown.getUnmatched().stream().findFirst().flatMap(word -> Suggestions.of(word, command.getCommandSpec())) : Optional.empty();
+        Optional<String> near =
+                wrong instanceof UnmatchedArgumentException unknown
+                        ? unknown.getUnmatched().stream()
+                                .findFirst()
+                                .flatMap(word -> Suggestions.of(word, command.getCommandSpec()))
+                        : Optional.empty();
         Phrase remedy =
                 near.isEmpty()
                         ? new Phrase(" (see {command} --help)").with("command", name)
@@ -220,9 +226,9 @@ private final Language language;
                 LanguageChoice.of(command.getCommandSpec()).text(Phrase.messageOf(failure));
         command.getErr().println("pharos: " + LogText.escape(message));
         return switch (failure) {
-case NotFoundException _ -> ExitCodes.NEGATIVE;
-case NodeClient.UnreachableException _ -> ExitCodes.NO_NODE;
-default -> ExitCodes.FAILED;
-};
+            case NotFoundException _ -> ExitCodes.NEGATIVE;
+            case NodeClient.UnreachableException _ -> ExitCodes.NO_NODE;
+            default -> ExitCodes.FAILED;
+        };
     }
 }

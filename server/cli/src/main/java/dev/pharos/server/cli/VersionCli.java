@@ -1,8 +1,9 @@
 package dev.pharos.server.cli;
 
-import dev.pharos.core.command.Command;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
+
 /** The command {@code version}, which does the same as the option {@code --version}. */
 @Command(name = "version", description = "Print the version.", footer = "  pharos version")
 final class VersionCli implements Runnable {

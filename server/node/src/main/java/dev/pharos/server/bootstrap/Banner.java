@@ -22,7 +22,8 @@ record Banner(
         Settings settings,
         AdvertisedEndpoints endpoints,
         Optional<Handshake> peer,
-        Folders folders,Optional<String> database,
+        Folders folders,
+        Optional<String> database,
         Readiness readiness,
         boolean hasConsole) {
     private static final Phrase OPEN =
@@ -31,8 +32,9 @@ record Banner(
                                     + " to require a login, set {key}=true\n")
                     .with("key", SettingKeys.AUTH_CLIENTS);
 
-    private static final Phrase DATABASE = new Phrase("  store   configurations are in the database {place}\n");
-private static final Phrase ALSO = new Phrase("   (and every other address of this machine)");
+    private static final Phrase DATABASE =
+            new Phrase("  store   configurations are in the database {place}\n");
+    private static final Phrase ALSO = new Phrase("   (and every other address of this machine)");
     private static final Phrase NO_CONSOLE =
             new Phrase(
                     "none: this build has no web console. To add it, run"
@@ -87,7 +89,10 @@ private static final Phrase ALSO = new Phrase("   (and every other address of th
                 .with("grpc", endpoints.grpc())
                 .with("peers", peers())
                 .with("access", settings.of(SettingKeys.AUTH_CLIENTS) ? Phrase.EMPTY : OPEN)
-                .with("database", database.map(one -> DATABASE.with("place", one)).orElse(Phrase.EMPTY)).with("data", folders.data())
+                .with(
+                        "database",
+                        database.map(one -> DATABASE.with("place", one)).orElse(Phrase.EMPTY))
+                .with("data", folders.data())
                 .with("logs", folders.logs())
                 .with("pid", ProcessHandle.current().pid())
                 .with("limitation", limitation());

@@ -113,7 +113,9 @@ final class NodeRunner implements AutoCloseable {
             Optional<OperatorAccess> operator =
                     Optional.of(OperatorAccess.generate(folder, settings));
             var components =
-                    new NodeComponents(Optional.of(StoreMarkFile.addressOf(decided)).filter(one -> !one.isEmpty()),
+                    new NodeComponents(
+                            Optional.of(StoreMarkFile.addressOf(decided))
+                                    .filter(one -> !one.isEmpty()),
                             store.guard(storage),
                             Optional.of(folder.ephemeralSnapshot()),
                             Optional.of(new StoreBeginningFile(folder.path())),
@@ -133,7 +135,8 @@ final class NodeRunner implements AutoCloseable {
                             settings,
                             assembly.endpoints(),
                             cluster.map(ClusterRuntime::self),
-                            new Banner.Folders(folder.path(), logFolder),components.database(),
+                            new Banner.Folders(folder.path(), logFolder),
+                            components.database(),
                             assembly.readiness(),
                             ConsoleFiles.isBuilt());
             folder.writeAddresses(banner.addresses(), banner.localUrl());

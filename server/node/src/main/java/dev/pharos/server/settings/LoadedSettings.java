@@ -55,7 +55,7 @@ public record LoadedSettings(
                     "PHAROS_LANGUAGE",
                     "PHAROS_PASSWORD",
                     "PHAROS_SERVER",
-"PHAROS_USER");
+                    "PHAROS_USER");
 
     /**
      * Matches the environment variables that Kubernetes and Docker set automatically for each of

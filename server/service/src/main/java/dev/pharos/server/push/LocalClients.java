@@ -67,7 +67,9 @@ public record LocalClients(
             return CompletableFuture.completedStage(
                     new Listeners(List.of(), List.of(connections.load().node()), List.of()));
         }
-        return dispatcher.listeners(keys).thenApply(all -> new Listeners(List.of(all), List.of(), List.of()));
+        return dispatcher
+                .listeners(keys)
+                .thenApply(all -> new Listeners(List.of(all), List.of(), List.of()));
     }
 
     @Override

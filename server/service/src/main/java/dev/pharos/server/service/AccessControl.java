@@ -1,6 +1,5 @@
 package dev.pharos.server.service;
 
-import java.util.Optional;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.Action;
 import dev.pharos.core.access.Permission;
@@ -15,6 +14,7 @@ import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Principal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -31,7 +31,7 @@ public final class AccessControl {
     private final AuditTrail audit;
     private final MissingRights missing;
     private final RolePermissions permissions = new RolePermissions();
-private volatile Function<Caller, Optional<Principal>> tokenOwner = _ -> Optional.empty();
+    private volatile Function<Caller, Optional<Principal>> tokenOwner = _ -> Optional.empty();
 
     /** Creates an access control that records no audit trail. */
     public AccessControl(Supplier<AccessView> accounts) {
@@ -62,7 +62,9 @@ private volatile Function<Caller, Optional<Principal>> tokenOwner = _ -> Optiona
      * name, even if the API needs no login. Do not check permissions with the result.
      */
     public Caller asAuthor(Caller caller) {
-        return caller.token().isEmpty() ? caller : tokenOwner.apply(caller).map(caller::with).orElse(caller);
+        return caller.token().isEmpty()
+                ? caller
+                : tokenOwner.apply(caller).map(caller::with).orElse(caller);
     }
 
     public AccessView accounts() {

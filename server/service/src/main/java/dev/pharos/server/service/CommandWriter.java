@@ -52,7 +52,7 @@ public record CommandWriter(CommandLog log, AccessControl access, DecisionLog de
         // configurations already gives the one audit entry for that action.
         boolean isSideEffect = declared.audit() == Audit.TRAIL && caller.usesAiApi();
         Caller author = access.asAuthor(caller);
-return switch (isSideEffect ? Audit.LOG_FILE : declared.audit()) {
+        return switch (isSideEffect ? Audit.LOG_FILE : declared.audit()) {
             case HISTORY -> decisions.logRefusal(author, line, done);
             case LOG_FILE -> decisions.logOutcome(author, line, done);
             case TRAIL ->

@@ -182,7 +182,14 @@ public record HttpAuthenticator(
     /** Returns the owner of the token that a caller has sent, or empty if it is not valid. */
     public Optional<Principal> ownerOfToken(Caller caller) {
         try {
-            return caller.token().map(token -> operator(token).orElseGet(() -> tokens.verifyNow(token, caller.claimedIp())));
+            return caller.token()
+                    .map(
+                            token ->
+                                    operator(token)
+                                            .orElseGet(
+                                                    () ->
+                                                            tokens.verifyNow(
+                                                                    token, caller.claimedIp())));
         } catch (FaultException _) {
             return Optional.empty();
         }

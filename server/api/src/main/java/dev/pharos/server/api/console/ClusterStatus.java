@@ -42,7 +42,8 @@ public record ClusterStatus(
         Optional<Duration> noLeaderMillis,
         Optional<Boolean> hasHadLeader,
         Optional<Duration> noDatabaseMillis,
-        Optional<Boolean> hasHadDatabase, Optional<String> database) {
+        Optional<Boolean> hasHadDatabase,
+        Optional<String> database) {
     /**
      * One node.
      *

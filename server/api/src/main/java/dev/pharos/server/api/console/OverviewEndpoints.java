@@ -41,7 +41,8 @@ public record OverviewEndpoints(
         ClientDirectory clients,
         Diagnosis diagnosis,
         ChangeStreams changes,
-        AccountService accounts, Optional<String> database)
+        AccountService accounts,
+        Optional<String> database)
         implements Endpoints {
 
     /**
@@ -151,6 +152,7 @@ public record OverviewEndpoints(
                 noLeader,
                 noLeader.map(_ -> dataAge.hasHadLeader()),
                 noDatabase,
-                noDatabase.map(_ -> dataAge.hasHadDatabase()), database);
+                noDatabase.map(_ -> dataAge.hasHadDatabase()),
+                database);
     }
 }

@@ -33,8 +33,10 @@ public final class FindingJson {
         if (impact == Impact.NO_WRITES) {
             json.flag("refusesWrites", true);
         }
-        if (impact == Impact.WARNING) { json.flag("advice", true); }
-if (entry.isConsequence()) {
+        if (impact == Impact.WARNING) {
+            json.flag("advice", true);
+        }
+        if (entry.isConsequence()) {
             json.flag("consequence", true);
         }
         if (!entry.nodes().isEmpty()) {

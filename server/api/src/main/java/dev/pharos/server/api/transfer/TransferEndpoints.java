@@ -1,8 +1,5 @@
 package dev.pharos.server.api.transfer;
 
-import dev.pharos.server.api.response.ConfigResponses;
-import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.FaultException;
 import static dev.pharos.server.api.config.ConfigParams.APP;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Api.CONFIG_V1;
@@ -10,6 +7,8 @@ import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.Field.text;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.config.ConfigParams;
@@ -23,6 +22,7 @@ import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.response.ConfigResponses;
 import dev.pharos.server.api.transfer.ConfigTransfers.Selected;
 import dev.pharos.server.service.config.ConfigSearch;
 import dev.pharos.server.service.config.transfer.ConfigImportService.ImportPolicy;
@@ -42,7 +42,7 @@ import java.util.function.Function;
  */
 public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) implements Endpoints {
     private static final String V1 = "/v1/cs/configs";
-private static final int METADATA_INVALID_V1 = 100_002;
+    private static final int METADATA_INVALID_V1 = 100_002;
 
     public static final Param<Optional<HttpCall.Upload>> ARCHIVE = Field.file("file").optional();
     private static final Param<ImportPolicy> POLICY =
@@ -160,8 +160,13 @@ private static final int METADATA_INVALID_V1 = 100_002;
         try {
             return importArchive(request).responseV1("import success");
         } catch (FaultException e) {
-            if (e.fault() instanceof Fault.Invalid invalid && invalid.field().english().equals(ArchiveMetadata.FILE)) {
-                return ConfigResponses.result(200, METADATA_INVALID_V1, invalid.message(), json -> json.object("data", _ -> {}));
+            if (e.fault() instanceof Fault.Invalid invalid
+                    && invalid.field().english().equals(ArchiveMetadata.FILE)) {
+                return ConfigResponses.result(
+                        200,
+                        METADATA_INVALID_V1,
+                        invalid.message(),
+                        json -> json.object("data", _ -> {}));
             }
             throw e;
         }

@@ -1,6 +1,5 @@
 package dev.pharos.server.cli.admin;
 
-import dev.pharos.server.spi.PhrasedException;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -11,6 +10,7 @@ import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,9 @@ import picocli.CommandLine.Parameters;
 /** Command {@code namespace}: lists, creates, removes and protects namespaces. */
 @Command(
         name = "namespace",
-        description = "List, create, remove and protect namespaces, and turn their syntax check on or off.",
+        description =
+                "List, create, remove and protect namespaces, and turn their syntax"
+                        + " check on or off.",
         footer = {
             "  pharos namespace list",
             "  pharos namespace create prod",
@@ -38,7 +40,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class NamespaceCli {
     private static final String NAMESPACE = "/v3/admin/core/namespace";
-private static final String PROTECTION = "/namespace/protection";
+    private static final String PROTECTION = "/namespace/protection";
 
     private static final String SYNTAX_CHECK = "/namespace/syntax-check";
     private static final String ID = "The ID of the namespace.";
@@ -137,17 +139,19 @@ private static final String PROTECTION = "/namespace/protection";
             throws IOException {
         NodeClient node = command.node();
         node.object(
-                node.post(
-                        NAMESPACE,
-                        Map.of("namespaceId", id, "namespaceName", name.orElse(id))));
+                node.post(NAMESPACE, Map.of("namespaceId", id, "namespaceName", name.orElse(id))));
         command.line(new Phrase("created the namespace {namespace}").with("namespace", id));
         command.result(json -> json.text("namespaceId", id));
     }
 
     @Command(
-            description = "Remove a namespace. Its configurations and services are not removed. The namespace stays in the list until it is empty.",
+            description =
+                    "Remove a namespace. Its configurations and services are not"
+                            + " removed. The namespace stays in the list until it is empty.",
             footer = "  pharos namespace remove test")
-    void remove(@Mixin NodeCommand command, @Parameters(paramLabel = "ID", description = ID) String id) throws IOException {
+    void remove(
+            @Mixin NodeCommand command, @Parameters(paramLabel = "ID", description = ID) String id)
+            throws IOException {
         if (Namespace.of(id).isPublic()) {
             throw new PhrasedException(new Phrase("the namespace public cannot be removed"));
         }
@@ -156,9 +160,12 @@ private static final String PROTECTION = "/namespace/protection";
         NodeClient node = command.node();
         node.requireSuccess(node.delete(NAMESPACE, Map.of("namespaceId", id)));
         boolean isRemoved = !stored.isCreated(Namespace.of(id));
-        Phrase outcome = isRemoved
-                ? new Phrase("removed the namespace {namespace}")
-                : new Phrase("the namespace {namespace} still has configurations or services. It will be removed when it is empty");
+        Phrase outcome =
+                isRemoved
+                        ? new Phrase("removed the namespace {namespace}")
+                        : new Phrase(
+                                "the namespace {namespace} still has configurations or"
+                                        + " services. It will be removed when it is empty");
         command.line(outcome.with("namespace", id));
         command.result(json -> json.text("namespaceId", id).flag("removed", isRemoved));
     }

@@ -167,9 +167,13 @@ public record DeliveryWait(
                             .with("node", node));
         }
         for (String node : delivery.stoppedNodes()) {
-lines.add(new Phrase("  node {node} is stopped; its clients are counted only if they have moved to another node").with("node", node));
-}
-return lines;
+            lines.add(
+                    new Phrase(
+                                    "  node {node} is stopped; its clients are counted"
+                                            + " only if they have moved to another node")
+                            .with("node", node));
+        }
+        return lines;
     }
 
     /** Returns the address of a listener, with its port if that is known. */

@@ -1,14 +1,14 @@
 package dev.pharos.server.cli.change;
 
-import dev.pharos.server.cli.client.NotFoundException;
-import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.client.NotFoundException;
 import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.remote.link.RemoteConfigs;
@@ -25,7 +25,7 @@ import java.util.TreeMap;
 /** Reads configurations and namespaces from a node. */
 public record StoredConfigs(OpsClient ops) {
     public static final String CONFIGS = "/v1/cs/configs";
-private static final String NAMESPACES = "/v1/console/namespaces";
+    private static final String NAMESPACES = "/v1/console/namespaces";
 
     /** The page size. It is small because each item includes its content. */
     private static final int PAGE = 100;
@@ -154,7 +154,9 @@ private static final String NAMESPACES = "/v1/console/namespaces";
         if (!namespace.isPublic()
                 && ops.node().find(NAMESPACES, Map.of()).isSuccess()
                 && !isCreated(namespace)) {
-            format.note(new Phrase("pharos: warning: {text}").with("text", Phrase.messageOf(unknown(namespace))));
+            format.note(
+                    new Phrase("pharos: warning: {text}")
+                            .with("text", Phrase.messageOf(unknown(namespace))));
         }
     }
 
@@ -170,13 +172,14 @@ private static final String NAMESPACES = "/v1/console/namespaces";
     }
 
     /** Returns whether the namespace is the public namespace or was created. */
-public boolean isCreated(Namespace namespace) throws IOException {
+    public boolean isCreated(Namespace namespace) throws IOException {
         return namespace.isPublic()
                 || namespaces().stream()
                         .anyMatch(one -> Namespace.of(one.text("namespace", "")).equals(namespace));
     }
 
-    private IOException unknown(Namespace namespace) { return new NotFoundException(
+    private IOException unknown(Namespace namespace) {
+        return new NotFoundException(
                 new Phrase(
                                 "there is no namespace with the ID {id} (see {list}; to create it,"
                                         + " run {create})")

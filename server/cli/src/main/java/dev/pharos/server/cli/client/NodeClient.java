@@ -101,7 +101,8 @@ public final class NodeClient {
             String english = texts.text("en", "");
             Phrase error = Phrase.computed(language -> texts.text(language.toString(), english));
             String plain = envelope.has("data") ? body : envelope.scalar("message").orElse(body);
-            return new Response(status, plain, Optional.of(error), texts.text("code", "").equals("not-found"));
+            return new Response(
+                    status, plain, Optional.of(error), texts.text("code", "").equals("not-found"));
         }
 
         /**
@@ -392,7 +393,9 @@ public final class NodeClient {
                     message.plus(
                             new Phrase(" (pharos namespace list shows the existing namespaces)"));
         }
-        return response.isNotFound() ? new NotFoundException(message) : new PhrasedException(message);
+        return response.isNotFound()
+                ? new NotFoundException(message)
+                : new PhrasedException(message);
     }
 
     /**
@@ -400,8 +403,11 @@ public final class NodeClient {
      * error.
      */
     public void download(String method, String path, Path to) throws IOException {
-HttpURLConnection connection = open(method, path);
-if (method.equals("POST")) { connection.setDoOutput(true); connection.setFixedLengthStreamingMode(0); }
+        HttpURLConnection connection = open(method, path);
+        if (method.equals("POST")) {
+            connection.setDoOutput(true);
+            connection.setFixedLengthStreamingMode(0);
+        }
         Response refusal;
         try {
             if (connection.getResponseCode() == HttpURLConnection.HTTP_OK) {

@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
             ConfigCompareCli.class,
             ConfigPromoteCli.class,
             ConfigImportCli.class,
-ConfigExportCli.class,
+            ConfigExportCli.class,
             ConfigPullCli.class,
             ConfigSyncCli.class,
             ConfigRollbackCli.class,
@@ -212,11 +212,13 @@ public final class ConfigCli {
                         new Phrase("KIND"),
                         one -> Words.translated(one.text("publishType", ""), KINDS))
                 .print();
-return rows.isEmpty() ? command.negative(Phrase.of("pharos: ").plus(noHistory(options))) : 0;
-}
+        return rows.isEmpty()
+                ? command.negative(Phrase.of("pharos: ").plus(noHistory(options)))
+                : 0;
+    }
 
-static Phrase noHistory(ConfigOptions options) {
-return new Phrase("there is no history of {name}").with("name", options);
+    static Phrase noHistory(ConfigOptions options) {
+        return new Phrase("there is no history of {name}").with("name", options);
     }
 
     /** Reports that a configuration has no main version, and returns the exit code. */

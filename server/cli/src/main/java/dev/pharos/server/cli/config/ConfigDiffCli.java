@@ -1,6 +1,5 @@
 package dev.pharos.server.cli.config;
 
-import dev.pharos.server.cli.client.NotFoundException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.change.ConfigOptions;
@@ -8,11 +7,11 @@ import dev.pharos.server.cli.change.ContentFile;
 import dev.pharos.server.cli.change.LineDiff;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.client.NotFoundException;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.Words;
-import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,7 +65,11 @@ final class ConfigDiffCli implements Callable<Integer> {
                         .orElse("");
         List<Phrase> lines =
                 file.toString().isEmpty()
-                        ? LineDiff.between(version.isPresent() ? versionOf(ops.node(), version.get()) : beforeLastChange(ops.node()), now)
+                        ? LineDiff.between(
+                                version.isPresent()
+                                        ? versionOf(ops.node(), version.get())
+                                        : beforeLastChange(ops.node()),
+                                now)
                         : LineDiff.between(now, content.read(file));
         command.result(
                 json -> json.flag("same", lines.isEmpty()).texts("lines", Words.english(lines)));
@@ -79,16 +82,26 @@ final class ConfigDiffCli implements Callable<Integer> {
      * removed. The console shows the same content for that row of the history.
      */
     private String versionOf(NodeClient node, String id) throws IOException {
-        Phrase missing = new Phrase("the history of {name} has no version {id}").with("name", options).with("id", id);
-        Map<String, String> query = options.toParameters(Map.of("nid", id, "namespaceId", options.key().namespace().id()));
-        JsonObject change = node.object("/v2/cs/history/detail", query).object("data").orElseThrow(() -> new NotFoundException(missing));
+        Phrase missing =
+                new Phrase("the history of {name} has no version {id}")
+                        .with("name", options)
+                        .with("id", id);
+        Map<String, String> query =
+                options.toParameters(
+                        Map.of("nid", id, "namespaceId", options.key().namespace().id()));
+        JsonObject change =
+                node.object("/v2/cs/history/detail", query)
+                        .object("data")
+                        .orElseThrow(() -> new NotFoundException(missing));
         boolean isRemoval = change.text("opType", "").strip().equals("D");
-        return change.text(isRemoval ? "originalContent" : "updatedContent").orElseThrow(() -> new NotFoundException(missing));
+        return change.text(isRemoval ? "originalContent" : "updatedContent")
+                .orElseThrow(() -> new NotFoundException(missing));
     }
 
     private String beforeLastChange(NodeClient node) throws IOException {
         Map<String, String> newest = Map.of("search", "accurate", "pageNo", "1", "pageSize", "1");
-        List<JsonObject> rows = node.object(ConfigCli.HISTORY, options.toParameters(newest)).objects("pageItems");
+        List<JsonObject> rows =
+                node.object(ConfigCli.HISTORY, options.toParameters(newest)).objects("pageItems");
         if (rows.isEmpty()) {
             throw new NotFoundException(ConfigCli.noHistory(options));
         }

@@ -1,28 +1,33 @@
 package dev.pharos.server.cli.config;
 
-import java.util.concurrent.Callable;
-import dev.pharos.core.command.Command;
-import java.nio.file.Files;
-import dev.pharos.server.api.http.Forms;
-import java.io.IOException;
-import java.util.Map;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Command;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.http.Forms;
+import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.NodeClient;
-import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.client.NotFoundException;
+import dev.pharos.server.cli.options.NodeCommand;
+import dev.pharos.server.spi.PhrasedException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import java.nio.file.Path;
-import dev.pharos.core.model.Phrase;
-import dev.pharos.server.spi.PhrasedException;
-import dev.pharos.server.cli.change.StoredConfigs;
-import java.util.TreeMap;
-/** The command {@code config export}, which writes the zip file that {@code config import} reads. */
+
+/**
+ * The command {@code config export}, which writes the zip file that {@code config import} reads.
+ */
 @Command(
         name = "export",
-        description = "Export configurations to a new zip file, which Pharos and Nacos can import. Gray releases are not exported.",
+        description =
+                "Export configurations to a new zip file, which Pharos and Nacos can"
+                        + " import. Gray releases are not exported.",
         footer = {
             "  pharos config export export.zip --namespace test",
             "  pharos config export shop.zip --group 'shop*'"
@@ -33,23 +38,35 @@ final class ConfigExportCli implements Callable<Integer> {
     @Parameters(paramLabel = "ZIP", description = "The exported file.")
     private Path file = Path.of("");
 
-    @Option(names = "--data-id", paramLabel = "NAME", description = "Only these data IDs; * is a wildcard.")
+    @Option(
+            names = "--data-id",
+            paramLabel = "NAME",
+            description = "Only these data IDs; * is a wildcard.")
     private String dataId = "";
 
-    @Option(names = "--group", paramLabel = "NAME", description = "Only these groups; * is a wildcard.")
+    @Option(
+            names = "--group",
+            paramLabel = "NAME",
+            description = "Only these groups; * is a wildcard.")
     private String group = "";
 
-    @Option(names = "--namespace", paramLabel = "ID", description = "The namespace (default: public).")
+    @Option(
+            names = "--namespace",
+            paramLabel = "ID",
+            description = "The namespace (default: public).")
     private String namespace = "";
 
     @Override
     public Integer call() throws IOException {
         if (Files.exists(file)) {
-            throw new PhrasedException(new Phrase("{file} exists already (remove it, or choose another name)").with("file", file));
+            throw new PhrasedException(
+                    new Phrase("{file} exists already (remove it, or choose another name)")
+                            .with("file", file));
         }
         Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
         if (!Files.isDirectory(folder)) {
-            throw new PhrasedException(new Phrase("the folder of {file} does not exist").with("file", file));
+            throw new PhrasedException(
+                    new Phrase("the folder of {file} does not exist").with("file", file));
         }
         NodeClient node = command.node();
         Map<String, String> search = Map.of("tenant", namespace, "group", group, "dataId", dataId);
@@ -57,7 +74,8 @@ final class ConfigExportCli implements Callable<Integer> {
         first.putAll(Map.of("search", "blur", "pageNo", "1", "pageSize", "1"));
         if (node.object(StoredConfigs.CONFIGS, first).objects("pageItems").isEmpty()) {
             new StoredConfigs(command.ops()).requireKnown(Namespace.of(namespace));
-            throw new NotFoundException(new Phrase("nothing was exported: no configuration was found"));
+            throw new NotFoundException(
+                    new Phrase("nothing was exported: no configuration was found"));
         }
         // Only the owner can read a temporary file, and a broken download leaves no half zip file.
         Path part = Files.createTempFile(folder, "export", ".part");

@@ -202,7 +202,7 @@ final class ConfigGrayCli implements Callable<Integer> {
                                 .with("name", options));
             }
             new StoredConfigs(ops).warnUnlessCreated(options.key().namespace(), command);
-form.put("content", text);
+            form.put("content", text);
         }
         ops.change("PUT", GRAY, form, words());
         command.line(

@@ -1,6 +1,5 @@
 package dev.pharos.server.cli.config;
 
-import dev.pharos.server.cli.client.NotFoundException;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
@@ -8,6 +7,7 @@ import dev.pharos.server.api.review.Edit;
 import dev.pharos.server.cli.change.ApplyOptions;
 import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.RequestText;
+import dev.pharos.server.cli.client.NotFoundException;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.Progress;
@@ -128,7 +128,8 @@ final class ConfigPromoteCli implements Callable<Integer> {
         for (String name : names) {
             List<ConfigPair> found = sources.stream().filter(one -> isNamed(one, name)).toList();
             if (found.isEmpty()) {
-                throw new NotFoundException(new Phrase("there is no configuration {name} in {namespace}")
+                throw new NotFoundException(
+                        new Phrase("there is no configuration {name} in {namespace}")
                                 .with("name", name)
                                 .with("namespace", namespaces.from().id()));
             }

@@ -127,7 +127,7 @@ final class ConfigPutCli implements Callable<Integer> {
                 .ifPresent(name -> form.put("type", name));
         check(ConfigContent.of(text, form.getOrDefault("type", ""), ""));
         stored.warnUnlessCreated(options.key().namespace(), command);
-if (request.isPresent()) {
+        if (request.isPresent()) {
             return propose(ops, text, request.get());
         }
         waiting.requireSupport(ops, options.key());

@@ -129,10 +129,10 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
                             .with("language", language.get()));
         }
         ParseResult given = spec.commandLine().getParseResult();
-if (!given.hasMatchedOption("--data") && !given.hasMatchedOption("--home")) {
-server = server.or(NodeCommand::serverOfEnvironment);
-}
-List<ReportedFinding> findings =
+        if (!given.hasMatchedOption("--data") && !given.hasMatchedOption("--home")) {
+            server = server.or(NodeCommand::serverOfEnvironment);
+        }
+        List<ReportedFinding> findings =
                 server.isPresent() ? ofServer(server.get()) : ofFolder(start.dataOfStart());
         List<JsonObject> shown = findings.stream().map(ReportedFinding::json).toList();
         format.result(

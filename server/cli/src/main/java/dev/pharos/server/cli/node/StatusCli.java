@@ -74,7 +74,7 @@ public final class StatusCli implements Callable<Integer> {
                         || findings.stream().anyMatch(one -> one.lacksKeyAt(self));
         List<JsonObject> members = node.object("/v1/core/cluster/nodes", Map.of()).objects("data");
         Optional<String> database = database(node);
-command.result(
+        command.result(
                 json ->
                         json.text("address", node.base())
                                 .text("status", up.english())
@@ -82,7 +82,8 @@ command.result(
                                 .text("durableWrites", refused.isEmpty() ? "taken" : "refused")
                                 .text("cause", refused.orElse(Phrase.EMPTY).english())
                                 .text("refusedOnly", only.orElse(""))
-                                .text("mode", mode).textOrNull("database", database)
+                                .text("mode", mode)
+                                .textOrNull("database", database)
                                 .flag("loginUnused", isUnused)
                                 .text("wire", state.text("version", ""))
                                 .number("services", counts.number("serviceCount", 0))
@@ -105,7 +106,7 @@ command.result(
                 .column(new Phrase("CLIENTS"), one -> one.text("clientCount", "0"))
                 .print();
         database.ifPresent(one -> command.line(new Phrase("database: {place}").with("place", one)));
-if (refused.isPresent()) {
+        if (refused.isPresent()) {
             Phrase reason = shorten(refused.get(), findings, one -> one.refusesWritesAt(self));
             command.line(refusalLine(only, reason));
         }
@@ -153,7 +154,9 @@ if (refused.isPresent()) {
     /** Returns the node's database. A node tells its address only to a caller who has logged in. */
     private static Optional<String> database(NodeClient node) throws IOException {
         NodeClient.Response response = node.find("/v3/console/ops/cluster", Map.of());
-        return response.isSuccess() ? node.data(node.object(response)).text("database") : Optional.empty();
+        return response.isSuccess()
+                ? node.data(node.object(response)).text("database")
+                : Optional.empty();
     }
 
     /** Replaces the text of a problem with a reference, if a finding explains that problem. */

@@ -23,7 +23,8 @@ public final class NodeCommand extends OutputFormat {
             names = "--server",
             paramLabel = "HOST:PORT",
             description =
-                    "The node to connect to (default: the variable PHAROS_SERVER, or else the local node that uses the data folder).")
+                    "The node to connect to (default: the variable PHAROS_SERVER, or"
+                            + " else the local node that uses the data folder).")
     private String server = "";
 
     @Option(
@@ -45,7 +46,8 @@ public final class NodeCommand extends OutputFormat {
      */
     public NodeClient node() throws IOException {
         if (connected == null) {
-            NodeClient client = isNamed() ? tls.client(address().orElseThrow()) : localClient(data());
+            NodeClient client =
+                    isNamed() ? tls.client(address().orElseThrow()) : localClient(data());
             client.onStaleData(
                     text -> note(new Phrase("pharos: warning: {text}").with("text", text)));
             String user = System.getenv().getOrDefault("PHAROS_USER", "");
@@ -94,16 +96,19 @@ public final class NodeCommand extends OutputFormat {
         if (!server.isEmpty() && !data.toString().isEmpty()) {
             throw new PhrasedException(new Phrase("--server and --data cannot be used together"));
         }
-        return address().isPresent(); }
+        return address().isPresent();
+    }
 
-/** Returns the address of {@code --server}. Both options take precedence over the variable. */
-private Optional<String> address() {
-if (!server.isEmpty()) { return Optional.of(server); }
-return data.toString().isEmpty() ? serverOfEnvironment() : Optional.empty();
-}
+    /** Returns the address of {@code --server}. Both options take precedence over the variable. */
+    private Optional<String> address() {
+        if (!server.isEmpty()) {
+            return Optional.of(server);
+        }
+        return data.toString().isEmpty() ? serverOfEnvironment() : Optional.empty();
+    }
 
-/** Returns the address in the variable PHAROS_SERVER, which replaces {@code --server}. */
-public static Optional<String> serverOfEnvironment() {
-return Optional.ofNullable(System.getenv("PHAROS_SERVER")).filter(one -> !one.isBlank());
-}
+    /** Returns the address in the variable PHAROS_SERVER, which replaces {@code --server}. */
+    public static Optional<String> serverOfEnvironment() {
+        return Optional.ofNullable(System.getenv("PHAROS_SERVER")).filter(one -> !one.isBlank());
+    }
 }

@@ -1,6 +1,5 @@
 package dev.pharos.server.cli.request;
 
-import dev.pharos.server.cli.client.NotFoundException;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -8,6 +7,7 @@ import dev.pharos.server.api.review.Edit;
 import dev.pharos.server.cli.change.ContentFile;
 import dev.pharos.server.cli.change.ForceOption;
 import dev.pharos.server.cli.change.StoredConfigs;
+import dev.pharos.server.cli.client.NotFoundException;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
@@ -87,7 +87,8 @@ final class RequestFiles {
             // Fails if the configuration to remove does not exist. The node would silently skip the
             // removal, so a mistyped name would go unnoticed.
             if (new StoredConfigs(ops).find(key).isEmpty()) {
-                throw new NotFoundException(new Phrase("--remove: there is no configuration {name}").with("name", key));
+                throw new NotFoundException(
+                        new Phrase("--remove: there is no configuration {name}").with("name", key));
             }
             edits.add(Edit.removal(key));
         }

@@ -236,13 +236,16 @@ public final class ServiceCli {
     int history(@Mixin NodeCommand command, @Mixin EventQuery query) throws IOException {
         JsonObject history = data(command, "/v3/admin/ns/service/history", query.parameters());
         List<JsonObject> events = history.objects("pageItems");
-int status = events.isEmpty() ? ExitCodes.NEGATIVE : 0;
+        int status = events.isEmpty() ? ExitCodes.NEGATIVE : 0;
         List<String> silent = history.texts("silentNodes");
         if (command.json()) {
             command.result(
                     json ->
                             json.objects("events", events, JsonWriter::members)
-                                    .texts("silentNodes", silent)); return status; } command.listing(events)
+                                    .texts("silentNodes", silent));
+            return status;
+        }
+        command.listing(events)
                 .column(new Phrase("TIME"), ServiceCli::time)
                 .column(new Phrase("INSTANCE"), ServiceCli::address)
                 .column(new Phrase("EVENT"), EventText::kind)
@@ -275,7 +278,7 @@ int status = events.isEmpty() ? ExitCodes.NEGATIVE : 0;
                                             + " their clients received: {nodes}")
                             .with("nodes", Phrase.list(unknown)));
         }
-return status;
+        return status;
     }
 
     /** The options that select the events for {@code history}. */

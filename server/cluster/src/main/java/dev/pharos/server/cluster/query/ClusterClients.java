@@ -1,16 +1,16 @@
 package dev.pharos.server.cluster.query;
 
-import dev.pharos.server.spi.client.ClientDirectory.Listener;
-import dev.pharos.server.spi.NodeAddress;
-import dev.pharos.server.spi.cluster.PeerLiveness;
 import static java.util.Comparator.comparing;
 
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.client.ClientDirectory;
+import dev.pharos.server.spi.client.ClientDirectory.Listener;
 import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.time.Duration;
 import java.util.Comparator;
@@ -77,19 +77,25 @@ public record ClusterClients(ClientDirectory local, PeerNetwork network, Cluster
         var own =
                 local.allListeners(keys).thenApply(one -> new Survey<>(one.byNode(), one.silent()));
         return gather(own, node -> request(node, ClientQuery.ALL_LISTENERS, keys))
-                .thenApply(this::withStoppedNodes); }
+                .thenApply(this::withStoppedNodes);
+    }
 
-/**
- * Separates the stopped nodes from the silent nodes. A node that is only unreachable stays silent, because it may still serve outdated contents to its clients.
- */
-private Listeners withStoppedNodes(Survey<List<Listener>> all) {
-List<NodeAddress> stopped = view.now().nodes().stream()
-.filter(node -> node.liveness() == PeerLiveness.DOWN)
-.filter(node -> node.id().filter(network::isStopped).isPresent())
-.map(ClusterView.Node::address).filter(all.silent()::contains).toList();
-List<NodeAddress> silent = all.silent().stream().filter(node -> !stopped.contains(node)).toList();
-return new Listeners(all.found(), silent, stopped);
-}
+    /**
+     * Separates the stopped nodes from the silent nodes. A node that is only unreachable stays
+     * silent, because it may still serve outdated contents to its clients.
+     */
+    private Listeners withStoppedNodes(Survey<List<Listener>> all) {
+        List<NodeAddress> stopped =
+                view.now().nodes().stream()
+                        .filter(node -> node.liveness() == PeerLiveness.DOWN)
+                        .filter(node -> node.id().filter(network::isStopped).isPresent())
+                        .map(ClusterView.Node::address)
+                        .filter(all.silent()::contains)
+                        .toList();
+        List<NodeAddress> silent =
+                all.silent().stream().filter(node -> !stopped.contains(node)).toList();
+        return new Listeners(all.found(), silent, stopped);
+    }
 
     @Override
     public CompletionStage<Map<ConfigKey, String>> listenedFrom(String ip) {

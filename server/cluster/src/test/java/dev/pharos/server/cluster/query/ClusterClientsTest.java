@@ -37,6 +37,7 @@ final class ClusterClientsTest {
     private static final ConfigKey KEY = new ConfigKey(Namespace.ofId("dev"), "g", "app.yaml");
 
     private final InProcessNetworks hub = new InProcessNetworks();
+    private volatile PeerLiveness liveness = PeerLiveness.UP;
     private final List<Own> own = IntStream.rangeClosed(1, 3).mapToObj(Own::new).toList();
     private final List<ClusterClients> whole = own.stream().map(this::open).toList();
 
@@ -44,18 +45,18 @@ final class ClusterClientsTest {
         return ClusterClients.open(one, hub.network(one.id()), () -> cluster(one.id()));
     }
 
-    private static Cluster cluster(NodeId self) {
-        List<Node> nodes = IntStream.rangeClosed(1, 3).mapToObj(ClusterClientsTest::node).toList();
+    private Cluster cluster(NodeId self) {
+        List<Node> nodes = IntStream.rangeClosed(1, 3).mapToObj(this::node).toList();
         return new Cluster(self, false, Optional.of("c"), nodes, Optional.empty());
     }
 
-    private static Node node(int number) {
+    private Node node(int number) {
         return new Node(
                 address(number),
                 Optional.of(new NodeId("n" + number)),
                 0,
                 0,
-                PeerLiveness.UP,
+                liveness,
                 Duration.ZERO,
                 Phrase.EMPTY,
                 Optional.empty());
@@ -160,6 +161,22 @@ final class ClusterClientsTest {
         assertThat(now(whole.getFirst().loads()))
                 .extracting(ClientDirectory.NodeLoad::node)
                 .containsExactly(address(1));
+    }
+
+    @Test
+    void missesNoListenersOfAStoppedNodeOnceTheyHaveHadTimeToMove() {
+        hub.stop(own.get(1).id());
+        hub.drop(own.get(2).id());
+        liveness = PeerLiveness.SUSPECT;
+        assertThat(now(whole.getFirst().allListeners(List.of(KEY))).silent())
+                .containsExactly(address(2), address(3));
+
+        liveness = PeerLiveness.DOWN;
+        var listeners = now(whole.getFirst().allListeners(List.of(KEY)));
+        assertThat(listeners.stopped()).containsExactly(address(2));
+        assertThat(listeners.silent())
+                .as("a node that is only cut off")
+                .containsExactly(address(3));
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 public final class InProcessNetworks implements AutoCloseable {
     private final Map<NodeId, End> ends = new ConcurrentHashMap<>();
     private final Set<Way> cut = ConcurrentHashMap.newKeySet();
+    private final Set<NodeId> stopped = ConcurrentHashMap.newKeySet();
 
     private final Map<Hold, List<Runnable>> heldAnswers = new ConcurrentHashMap<>();
 
@@ -54,6 +55,12 @@ public final class InProcessNetworks implements AutoCloseable {
             end.close();
             notifyReached(node, false);
         }
+    }
+
+    /** Ends the process of a node. In contrast to {@link #drop}, the other nodes know that. */
+    public void stop(NodeId node) {
+        stopped.add(node);
+        drop(node);
     }
 
     /** Loses all messages in this direction; neither side is notified. */
@@ -121,6 +128,11 @@ public final class InProcessNetworks implements AutoCloseable {
         @Override
         public void handle(Topic topic, MessageHandler handler) {
             handlers.put(topic, handler);
+        }
+
+        @Override
+        public boolean isStopped(NodeId peer) {
+            return stopped.contains(peer);
         }
 
         @Override

@@ -24,7 +24,8 @@ import java.util.Optional;
  * @param operator the credentials of the data folder's owner
  * @param hasher hashes and verifies passwords
  */
-public record NodeComponents(Optional<String> database,
+public record NodeComponents(
+        Optional<String> database,
         DurableStorage.Factory storageFactory,
         Optional<Path> ephemeralSnapshot,
         Optional<StoreBeginningFile> storeBeginning,

@@ -243,7 +243,9 @@ final class WebConsole {
                         this::refusals,
                         clients,
                         diagnosis,
-                        changes, services.accounts().accounts(), node.components().database()),
+                        changes,
+                        services.accounts().accounts(),
+                        node.components().database()),
                 new ConsoleServiceEndpoints(
                         services.catalog(),
                         services.instances(),

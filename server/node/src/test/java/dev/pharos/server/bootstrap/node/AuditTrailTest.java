@@ -62,7 +62,8 @@ final class AuditTrailTest {
                         .with(SettingKeys.AUTH_CONSOLE, false)
                         .with(SettingKeys.FIRST_ADMIN, false);
         var components =
-                new NodeComponents(Optional.empty(),
+                new NodeComponents(
+                        Optional.empty(),
                         () -> new TroubledStorage(new InMemoryHistoryStore()),
                         Optional.empty(),
                         Optional.empty(),

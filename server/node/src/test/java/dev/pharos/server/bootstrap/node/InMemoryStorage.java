@@ -37,7 +37,8 @@ public record InMemoryStorage(ConfigHistoryStore historyStore) implements Durabl
 
     public static NodeComponents components(
             DurableStorage.Factory storage, Findings findings, Optional<OperatorAccess> operator) {
-        return new NodeComponents(Optional.empty(),
+        return new NodeComponents(
+                Optional.empty(),
                 storage,
                 Optional.empty(),
                 Optional.empty(),

@@ -51,8 +51,9 @@ public record DeliveryService(
      * @param lagging the first 100 listeners with outdated content
      * @param silentNodes the addresses of the nodes that have not answered. Their listeners are not
      *     counted.
-     * @param stoppedNodes the addresses of the nodes that have stopped at least ten seconds ago. Their clients are counted at the nodes to which they have moved.
- * @param grays the state of each gray release of these configurations
+     * @param stoppedNodes the addresses of the nodes that have stopped at least ten seconds ago.
+     *     Their clients are counted at the nodes to which they have moved.
+     * @param grays the state of each gray release of these configurations
      */
     public record Delivery(
             int listeners,
@@ -60,12 +61,14 @@ public record DeliveryService(
             int onGray,
             Integer heldByGray,
             List<LaggingListener> lagging,
-            List<String> silentNodes, List<String> stoppedNodes, List<GrayState> grays) {
+            List<String> silentNodes,
+            List<String> stoppedNodes,
+            List<GrayState> grays) {
         public Delivery {
             // Pharos 0.3.0 does not send this number.
             heldByGray = Objects.requireNonNullElse(heldByGray, onGray);
             // Pharos 0.6.0 does not send these lists.
-stoppedNodes = Objects.requireNonNullElse(stoppedNodes, List.of());
+            stoppedNodes = Objects.requireNonNullElse(stoppedNodes, List.of());
             grays = Objects.requireNonNullElse(grays, List.of());
         }
 
@@ -168,7 +171,8 @@ stoppedNodes = Objects.requireNonNullElse(stoppedNodes, List.of());
                         .map(LaggingListener::of)
                         .toList(),
                 found.silent().stream().map(NodeAddress::toString).toList(),
-                found.stopped().stream().map(NodeAddress::toString).toList(),grays(caller, keys, byGray));
+                found.stopped().stream().map(NodeAddress::toString).toList(),
+                grays(caller, keys, byGray));
     }
 
     /** Describes the gray releases, given the number of listeners for each key and gray name. */

@@ -101,9 +101,11 @@ public interface ClientDirectory {
      *
      * @param byNode one list for each node that has responded
      * @param silent the nodes that have not responded, or that could not track all their listeners
-     * @param stopped the nodes whose process has ended so long ago that their clients have moved. They are not among the silent nodes.
- */
-record Listeners(List<List<Listener>> byNode, List<NodeAddress> silent, List<NodeAddress> stopped) {}
+     * @param stopped the nodes whose process has ended so long ago that their clients have moved.
+     *     They are not among the silent nodes.
+     */
+    record Listeners(
+            List<List<Listener>> byNode, List<NodeAddress> silent, List<NodeAddress> stopped) {}
 
     /**
      * The result of a query to all nodes.

@@ -187,7 +187,10 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
                 !options.author().isEmpty()
                         && log.access().isAdmin(caller)
                         && !log.guard().isProtected(namespace);
-        Author author = new Author(namesAuthor ? options.author() : log.access().asAuthor(admitted).user(), admitted.ip());
+        Author author =
+                new Author(
+                        namesAuthor ? options.author() : log.access().asAuthor(admitted).user(),
+                        admitted.ip());
         List<Resolved> resolved = resolve(edits);
         if (options.isGenerated() || !log.guard().checksSyntax(namespace)) {
             return append(admitted, author, resolved, 0);
