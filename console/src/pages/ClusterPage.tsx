@@ -111,7 +111,9 @@ export default function ClusterPage() {
         ]}
       />
       {status?.database && (
-        <p className="muted">{t('Configurations are stored in the database {place}.', { place: plain(status.database) })}</p>
+        <p className="muted">
+          {t('Configurations are stored in the database {place}.', { place: plain(status.database) })}
+        </p>
       )}
       <h2>{t('Findings')}</h2>
       {status && <Findings status={status} />}

@@ -42,6 +42,10 @@ public sealed interface Fault {
         OVERTAKEN(Phrase.EMPTY),
         /** A configuration that the store lacks, and of which applications have a copy. */
         HELD(Phrase.EMPTY),
+
+/** A selection in a namespace that matches nothing. Its coded error is "not found". */
+EMPTY_SELECTION(Phrase.inContext("topic", "namespace")),
+
         OTHER(Phrase.EMPTY);
 
         @SuppressWarnings("ImmutableEnumChecker") // A Phrase is immutable.

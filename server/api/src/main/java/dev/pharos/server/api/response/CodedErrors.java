@@ -95,9 +95,7 @@ public final class CodedErrors {
                     new Coded("not-found").with("kind", one.kind()).with("name", one.name());
             case Fault.FailedPrecondition one ->
                     new Coded(
-                                    one.topic() == Fault.Topic.UNCONFIRMED
-                                            ? "unconfirmed"
-                                            : "failed-precondition")
+                                    switch (one.topic()) { case UNCONFIRMED -> "unconfirmed"; case EMPTY_SELECTION -> "not-found"; default -> "failed-precondition"; })
                             .with("kind", one.kind())
                             .with("name", one.name())
                             .with("reason", one.reason())

@@ -110,11 +110,11 @@ final class ConfigRollbackCliTest {
     void refusesMistakesInsteadOfReportingNoDifference() throws IOException {
         at.publish("typo", "g", "a", "1");
         Instant time = mark();
-        assertThat(back("typo", time, " a b").exits(2).err()).contains("history contain b");
-        assertThat(back("tyop", time, "").exits(2).err()).contains("Check its id");
+        assertThat(back("typo", time, " a b").exits(1).err()).contains("history contain b");
+        assertThat(back("tyop", time, "").exits(1).err()).contains("Check its id");
         assertThat(back("typo", time, " --user bbo").exits(2).err())
                 .contains("user bbo has changed none");
-        back("typo", time, " --group h").exits(2);
+        back("typo", time, " --group h").exits(1);
         back("typo", time, " --user= --apply").exits(2);
         assertThat(back("typo", time.plusSeconds(3600), "").exits(2).err()).contains("in the past");
         assertThat(at.as("guest", "config rollback --namespace typo --to %", time).exits(2).out())
