@@ -1,10 +1,10 @@
 package dev.pharos.server.cli;
 
-import picocli.CommandLine.Command;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
 
 /**
  * Lists the command {@code demo} in the help and for tab completion. The script {@code bin/pharos}

@@ -43,8 +43,8 @@ public sealed interface Fault {
         /** A configuration that the store lacks, and of which applications have a copy. */
         HELD(Phrase.EMPTY),
 
-/** A selection in a namespace that matches nothing. Its coded error is "not found". */
-EMPTY_SELECTION(Phrase.inContext("topic", "namespace")),
+        /** A selection in a namespace that matches nothing. Its coded error is "not found". */
+        EMPTY_SELECTION(Phrase.inContext("topic", "namespace")),
 
         OTHER(Phrase.EMPTY);
 

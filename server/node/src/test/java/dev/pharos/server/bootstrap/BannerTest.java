@@ -26,11 +26,11 @@ final class BannerTest {
     }
 
     @Test
-void namesTheDatabase() {
-assertThat(text(Readiness.ALWAYS).english()).contains("database db:3306/nacos\n");
-}
+    void namesTheDatabase() {
+        assertThat(text(Readiness.ALWAYS).english()).contains("database db:3306/nacos\n");
+    }
 
-@Test
+    @Test
     void speaksChinese() {
         assertThat(text(Readiness.ALWAYS).chinese().lines())
                 .contains("  HTTP    http://a:1（以及本机的其他所有地址）", "  数据    data");
@@ -55,7 +55,8 @@ assertThat(text(Readiness.ALWAYS).english()).contains("database db:3306/nacos\n"
                         Settings.standard(),
                         new AdvertisedEndpoints("", "a", 1, 2),
                         Optional.empty(),
-                        new Banner.Folders(Path.of("data"), Path.of("logs")), Optional.of("db:3306/nacos"),
+                        new Banner.Folders(Path.of("data"), Path.of("logs")),
+                        Optional.of("db:3306/nacos"),
                         readiness,
                         hasConsole)
                 .text();

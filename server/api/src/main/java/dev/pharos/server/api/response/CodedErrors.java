@@ -95,7 +95,11 @@ public final class CodedErrors {
                     new Coded("not-found").with("kind", one.kind()).with("name", one.name());
             case Fault.FailedPrecondition one ->
                     new Coded(
-                                    switch (one.topic()) { case UNCONFIRMED -> "unconfirmed"; case EMPTY_SELECTION -> "not-found"; default -> "failed-precondition"; })
+                                    switch (one.topic()) {
+                                        case UNCONFIRMED -> "unconfirmed";
+                                        case EMPTY_SELECTION -> "not-found";
+                                        default -> "failed-precondition";
+                                    })
                             .with("kind", one.kind())
                             .with("name", one.name())
                             .with("reason", one.reason())

@@ -154,8 +154,9 @@ public final class StatusCli implements Callable<Integer> {
     /** Returns the node's database. A node tells its address only to a caller who has logged in. */
     private static Optional<String> database(NodeClient node) throws IOException {
         NodeClient.Response response = node.find("/v3/console/ops/cluster", Map.of());
-        return response.isSuccess()
-                ? node.data(node.object(response)).text("database")
+        JsonObject answer = Json.read(response.body()).orElse(JsonObject.EMPTY);
+        return response.isSuccess() && answer.members().get("data") instanceof JsonObject data
+                ? data.text("database")
                 : Optional.empty();
     }
 

@@ -51,7 +51,7 @@ final class ChangeCommandsTest {
     void aSecondUserApprovesOnlyWhatWasSeen() throws IOException {
         at.publish("prod", "g", "a.yaml", "x: 1\n");
         at.publish("prod", "g", "old", "1");
-        assertThat(at.as("admin", "namespace protect prdo").exits(2).err())
+        assertThat(at.as("admin", "namespace protect prdo").exits(1).err())
                 .contains("no namespace");
         assertThat(at.as("admin", "namespace protect prod --color blue").exits(0).out())
                 .contains("SQL");
@@ -280,7 +280,7 @@ final class ChangeCommandsTest {
                 .contains("differs in content, desc", "only in from");
         assertThat(ann("config promote --from from --to to a").exits(1).out())
                 .contains("-1\n+Needle: 2", "\"why\"", "--apply");
-        ann("config promote --from from --to to typo --apply").exits(2);
+        ann("config promote --from from --to to typo --apply").exits(1);
         ann("config promote --from from --to to --all --apply").exits(0);
         ann("config compare --from from --to to").exits(0);
         assertThat(ann("config search needle").exits(0).out()).contains("to/g/a:1: Needle: 2");
@@ -447,7 +447,7 @@ final class ChangeCommandsTest {
         ann(prune + " --max-removals 9", empty, "keep").exits(2);
         ann(prune, folder.resolve("typo"), "keep").exits(2);
         ann(prune, other, "").exits(2);
-        assertThat(ann(prune, other, "kepe").exits(2).err()).contains("no namespace");
+        assertThat(ann(prune, other, "kepe").exits(1).err()).contains("no namespace");
         assertThat(ann(prune, other, "keep").exits(2).err()).contains("--max-removals 1");
         assertThat(ann("config sync % --apply", other).exits(2).err()).contains("--namespace");
         assertThat(content("keep", "c")).isEqualTo("1");

@@ -41,6 +41,7 @@ final class ChineseChangeCommandsTest {
     void publishesListsAndRemovesAConfiguration() throws IOException {
         String name = " a.txt --group g --namespace put";
         Path file = write("put.txt", "{name}\n");
+        at.as("admin", "namespace create put").exits(0);
         assertThat(ann("config get" + name).exits(1).err().lines())
                 .containsExactly("pharos: 配置 put/g/a.txt 不存在");
         assertThat(ann("config put" + name + " % --wait", file).exits(0).out().lines())
@@ -88,7 +89,7 @@ final class ChineseChangeCommandsTest {
     @Test
     void printsTheRefusalsOfTheNodeInChinese() throws IOException {
         String refused = "pharos: " + at.base() + " 返回 ";
-        assertThat(ann("request publish 9999").exits(2).err().lines())
+        assertThat(ann("request publish 9999").exits(1).err().lines())
                 .containsExactly(refused + "404：找不到变更单 9999");
         // The API v1 refuses with a plain text.
         assertThat(ann("config put a*b %", write("c.txt", "1")).exits(2).err())

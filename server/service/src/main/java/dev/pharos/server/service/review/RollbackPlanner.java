@@ -194,12 +194,18 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                         .or(() -> selection.group().map(_ -> "*").filter(_ -> keys.isEmpty()));
         if (unknown.isEmpty() && keys.isEmpty()) {
             throw FaultException.failedPrecondition(
-                    Fault.Topic.EMPTY_SELECTION, selection.namespace().id(), new Phrase("it has neither configurations nor a history. Check its id,"
+                    Fault.Topic.EMPTY_SELECTION,
+                    selection.namespace().id(),
+                    new Phrase(
+                            "it has neither configurations nor a history. Check its id,"
                                     + " and your permission to read it"));
         }
         if (unknown.isPresent()) {
             throw FaultException.failedPrecondition(
-                    Fault.Topic.EMPTY_SELECTION, selection.namespace().id(), new Phrase("neither its configurations nor its history contain"
+                    Fault.Topic.EMPTY_SELECTION,
+                    selection.namespace().id(),
+                    new Phrase(
+                                    "neither its configurations nor its history contain"
                                             + " {name}. Check the names, and your permission to"
                                             + " read them")
                             .with(
