@@ -50,6 +50,8 @@ read_flags() {
                 ;;
             # The data folder is always in the home folder, where shutdown.sh looks for the node.
             --data | --data=* | --version) wrong "{flag}: unknown flag" -- flag "$1" ;;
+            # Only the scripts may give these flags to the node.
+            --report* | --script* | --first-login*) wrong "{flag}: unknown flag" -- flag "$1" ;;
             # The node runs in its home folder, so it needs an absolute path.
             --conf=?*) pass_on "--conf=$(absolute "${1#--conf=}")" ;;
             --conf)
@@ -107,7 +109,8 @@ node_home "$NODE_HOME" # the folder exists now, so this resolves links
 LOGS=$NODE_HOME/logs
 START_OUT=$LOGS/start.out
 refuse_second
-[ -z "$WRONG" ] || die "$WRONG"
+# An invalid command line has the exit code 2, as in the node. The subshell keeps die from exiting with 1.
+[ -z "$WRONG" ] || (die "$WRONG") || exit 2
 find_java
 eval "set -- $REST"
 start "$@"

@@ -257,6 +257,13 @@ async function expectAllInSight(name: string): Promise<void> {
   expect(Math.max(...hidden), `${name} is wider than its place`).toBeLessThanOrEqual(0);
 }
 
+test('a link has enough contrast under the pointer', async () => {
+  await open('overview');
+  await page.locator('.figure', { hasText: 'Configurations' }).hover();
+  await settle(page);
+  expect(await findBarriers(page, '.figures')).toEqual([]);
+});
+
 test('every page is there in both languages, in the dark, and in a narrow window', async () => {
   await fill();
   const wide = { width: 1280, height: 800 };

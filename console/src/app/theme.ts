@@ -50,6 +50,8 @@ export function themeOf(appearance: Appearance): ThemeConfig {
           colorInfoBg: '#e6f2f5',
           colorInfoBorder: '#a3cdd8',
           colorLink: '#0b6a85',
+          // Ant Design would derive a lighter colour, which has too little contrast.
+          colorLinkHover: '#084f63',
           colorPrimaryBg: '#e6f2f5',
           colorPrimaryBorder: '#a3cdd8',
           colorTextBase: '#17212b',

@@ -39,7 +39,10 @@ interface Group {
   consequences: Finding[];
 }
 
-/** Returns whether other nodes report the finding of a group. Two problems of one node stay apart. */
+/**
+ * Returns whether a finding belongs in the box of a group: it has the same name, and it comes from other nodes.
+ * If one node reports two findings with the same name, they are different problems and get two boxes.
+ */
 const isRepeat = ({ name, nodes = [] }: Finding, { cause, repeats }: Group) =>
   name === cause.name &&
   nodes.length > 0 &&

@@ -112,7 +112,9 @@ export default function ClusterPage() {
       />
       {status?.database && (
         <p className="muted">
-          {t('Configurations are stored in the database {place}.', { place: plain(status.database) })}
+          {status.database.includes(',')
+            ? t('Configurations are stored in one of the databases {places}.', { places: plain(status.database) })
+            : t('Configurations are stored in the database {place}.', { place: plain(status.database) })}
         </p>
       )}
       <h2>{t('Findings')}</h2>

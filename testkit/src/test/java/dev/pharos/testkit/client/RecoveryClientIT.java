@@ -113,7 +113,7 @@ final class RecoveryClientIT {
                                                             .equals(content)));
             assertThat(Cli.run("namespace", "list", data).text()).contains("prod");
             assertThat(Cli.run("config", "recover", data).text())
-                    .contains("no such configuration is held");
+                    .contains("no configuration is held");
         } finally {
             clients.forEach(ClientProcess::close);
         }

@@ -64,7 +64,7 @@ final class MembershipFaultIT {
                             new Result(0, address(leader) + " is the leader")::equals);
         }
         Result unknown = pharos(2, "cluster", "transfer-leader", address(3));
-        assertThat(unknown.status()).isEqualTo(2);
+        assertThat(unknown.status()).isOne();
         assertThat(unknown.text()).contains("expected: one of [" + address(0));
     }
 

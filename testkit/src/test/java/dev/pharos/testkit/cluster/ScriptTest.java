@@ -251,6 +251,15 @@ final class ScriptTest {
     }
 
     @Test
+    void refusesTheFlagsThatOnlyScriptsMayGive() throws Exception {
+        for (String flag : List.of("--report=a", "--script=a", "--first-login=a")) {
+            Ended ended = run("start", "--background", "--data", data.toString(), flag);
+            assertThat(ended.code()).isEqualTo(2);
+            assertThat(ended.said()).contains("unknown flag: " + flag);
+        }
+    }
+
+    @Test
     void letsTheNodeRefuseItsFlags() throws Exception {
         Ended ended = run("start", "--background", "--data", data.toString(), "--foo");
         assertThat(ended.code()).isEqualTo(2);

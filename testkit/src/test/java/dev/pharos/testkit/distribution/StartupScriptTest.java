@@ -64,8 +64,17 @@ final class StartupScriptTest {
     @Test
     void refusesAnotherDataFolder() throws Exception {
         ProcessResult result = start(NO_VARIABLES, "-m", "standalone", "--data=elsewhere");
-        assertThat(result.status()).as(result.text()).isEqualTo(1);
+        assertThat(result.status()).as(result.text()).isEqualTo(2);
         assertThat(result.text()).contains("--data=elsewhere: unknown flag");
+    }
+
+    @Test
+    void refusesTheFlagsThatOnlyScriptsMayGive() throws Exception {
+        for (String flag : List.of("--version", "--report=a", "--script=a", "--first-login=a")) {
+            ProcessResult result = start(NO_VARIABLES, "-m", "standalone", flag);
+            assertThat(result.status()).as(result.text()).isEqualTo(2);
+            assertThat(result.text()).contains(flag + ": unknown flag");
+        }
     }
 
     @Test

@@ -13,7 +13,7 @@ final class ShellCheckTest {
     private static final String SCRIPTS =
             "pharos .ci/run .mvn/run bin/pharos bin/*.sh console/*.sh examples/*/run.sh"
                     + " testkit/*.sh testkit/clients/go/go.sh"
-                    + " $(find bench -maxdepth 1 -type f ! -name pom.xml)";
+                    + " $(find bench -maxdepth 1 -type f ! -name pom.xml ! -name '*.md')";
 
     @Test
     void scriptsPassShellCheck() throws Exception {

@@ -13,6 +13,9 @@ import picocli.CommandLine.Model.CommandSpec;
 final class Suggestions {
     private static final int ABBREVIATION_MIN = 3;
 
+    /** The ending that turns a word into its opposite, as in --with and --without. */
+    private static final String NEGATION = "out";
+
     private Suggestions() {}
 
     /** Returns the only command or option that the word can stand for. */
@@ -32,7 +35,10 @@ final class Suggestions {
         return word.replaceFirst("^-+", "").replaceFirst("=.*", "").toLowerCase(Locale.ROOT);
     }
 
-    /** Accepts an abbreviation, or one typing error after the first letter: set is not get. */
+    /**
+     * Returns whether the typed word is an abbreviation of the name, or the name with one typing
+     * error. The first letter must be correct, so that "set" does not lead to "get".
+     */
     private static boolean isNear(String typed, String name) {
         int same = 0;
         while (same < Math.min(typed.length(), name.length())
@@ -40,14 +46,18 @@ final class Suggestions {
             same++;
         }
         if (same == typed.length()) {
-            return same >= ABBREVIATION_MIN || same == name.length();
+            return same == name.length()
+                    || (same >= ABBREVIATION_MIN && !name.startsWith(NEGATION, same));
         }
         return same > 0
                 && name.length() > 1
                 && differsAtStartOnly(typed.substring(same), name.substring(same));
     }
 
-    /** Returns whether the first letter is added, missing, wrong, or swapped with the second. */
+    /**
+     * Returns whether two words are equal except for one typing error at their start. The error can
+     * be an extra letter, a missing letter, a wrong letter, or two swapped letters.
+     */
     private static boolean differsAtStartOnly(String typed, String name) {
         String rest = typed.substring(1);
         if (rest.equals(name) || name.isEmpty()) {

@@ -32,6 +32,7 @@ final class SuggestionsTest {
                             "backup restore",
                             "start stop",
                             "--on --off",
+                            "--with --without",
                             "--wait --no-wait",
                             "--force --no-force",
                             "--from --to")

@@ -45,6 +45,10 @@ public sealed interface Fault {
 
         /** A selection in a namespace that matches nothing. Its coded error is "not found". */
         EMPTY_SELECTION(Phrase.inContext("topic", "namespace")),
+        /** An address that is not a node of the cluster. Its coded error is "not found". */
+        UNKNOWN_NODE(Phrase.EMPTY),
+        /** An entry in the metadata of an archive that lacks its group or its data ID. */
+        INCOMPLETE_ENTRY(Phrase.EMPTY),
 
         OTHER(Phrase.EMPTY);
 

@@ -34,6 +34,8 @@ record Banner(
 
     private static final Phrase DATABASE =
             new Phrase("  store   configurations are in the database {place}\n");
+    private static final Phrase DATABASES =
+            new Phrase("  store   configurations are in one of the databases {place}\n");
     private static final Phrase ALSO = new Phrase("   (and every other address of this machine)");
     private static final Phrase NO_CONSOLE =
             new Phrase(
@@ -91,7 +93,11 @@ record Banner(
                 .with("access", settings.of(SettingKeys.AUTH_CLIENTS) ? Phrase.EMPTY : OPEN)
                 .with(
                         "database",
-                        database.map(one -> DATABASE.with("place", one)).orElse(Phrase.EMPTY))
+                        database.map(
+                                        one ->
+                                                (one.contains(",") ? DATABASES : DATABASE)
+                                                        .with("place", one))
+                                .orElse(Phrase.EMPTY))
                 .with("data", folders.data())
                 .with("logs", folders.logs())
                 .with("pid", ProcessHandle.current().pid())

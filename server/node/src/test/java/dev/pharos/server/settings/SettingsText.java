@@ -175,8 +175,8 @@ final class SettingsText {
             `JVM_XMS`, `JVM_XMX`, `JVM_XMN`, `JVM_MS`, `JVM_MMS`, `CUSTOM_NACOS_MEMORY`,
             `NACOS_DEBUG`, `JAVA_OPT`, `JAVA_OPTS`, `JAVA_OPT_EXT` and `JAVA_HOME`. You can list
             the nodes of a cluster in `NACOS_SERVERS` or `MEMBER_LIST` instead of in
-            `conf/cluster.conf`. The variables of Nacos' Helm chart also
-            [give a node list and open the console port](../takeover.md#use-the-helm-chart-of-nacos).
+            `conf/cluster.conf`. The variables of Nacos' Helm chart also give a node list and
+            [open the console port](../takeover.md#use-the-helm-chart-of-nacos).
 
             You can set every setting on this page as an environment variable. The other names of a
             setting work too, such as `NACOS_APPLICATION_PORT`, `NACOS_SERVER_IP` and
@@ -188,7 +188,7 @@ final class SettingsText {
     private static final String SAMPLE_HEAD =
             """
             # Settings of a node with their defaults. Remove the '#' to change one.
-            # Generated; docs/reference/settings.md describes the other places where settings can be made.
+            # Generated; docs/reference/settings.md describes other ways to set them.
             # A file of Nacos can be used unchanged: the log lists the settings without effect here.
             """;
 

@@ -52,16 +52,17 @@ public final class AccessControl {
         return audit;
     }
 
-    /** Sets the function that finds the owner of a caller's token, for {@link #asAuthor}. */
-    public void identifyAuthors(Function<Caller, Optional<Principal>> owner) {
+    /** Sets the function that finds the owner of a caller's token, for {@link #identify}. */
+    public void findTokenOwnersWith(Function<Caller, Optional<Principal>> owner) {
         tokenOwner = owner;
     }
 
     /**
-     * Returns the caller to record for a write. A caller who has sent a valid token gets its user
-     * name, even if the API needs no login. Do not check permissions with the result.
+     * Returns the caller with the user name from its access token, even if the API needs no login.
+     * Returns the caller unchanged if the token is missing or invalid. Check the permissions of an
+     * ordinary write with the original caller, because a login must not restrict an open API.
      */
-    public Caller asAuthor(Caller caller) {
+    public Caller identify(Caller caller) {
         return caller.token().isEmpty()
                 ? caller
                 : tokenOwner.apply(caller).map(caller::with).orElse(caller);

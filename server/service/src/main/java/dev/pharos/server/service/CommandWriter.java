@@ -51,7 +51,7 @@ public record CommandWriter(CommandLog log, AccessControl access, DecisionLog de
         // A change of an MCP server also changes the service of its endpoints. The history of its
         // configurations already gives the one audit entry for that action.
         boolean isSideEffect = declared.audit() == Audit.TRAIL && caller.usesAiApi();
-        Caller author = access.asAuthor(caller);
+        Caller author = access.identify(caller);
         return switch (isSideEffect ? Audit.LOG_FILE : declared.audit()) {
             case HISTORY -> decisions.logRefusal(author, line, done);
             case LOG_FILE -> decisions.logOutcome(author, line, done);

@@ -73,7 +73,7 @@ public final class SubjectMachine<C extends Command<?>, V> {
     }
 
     /** Returns whether this node may still be missing data that it had before its restart. */
-    public boolean isStale() {
+    public boolean isUnreadable() {
         return catchUp.whyUnreadable().isPresent();
     }
 

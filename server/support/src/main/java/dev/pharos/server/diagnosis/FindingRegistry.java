@@ -44,8 +44,9 @@ public final class FindingRegistry implements Findings {
     private record Key(String name, String place) {}
 
     /**
-     * Creates the registry of a node that starts now. For the first minutes, a wait for other nodes
-     * is logged as information and not as a warning. Such findings are reported as usual.
+     * Creates the registry for a node that is starting. It is normal that such a node waits for
+     * other nodes, so in the first two minutes these findings are logged at INFO instead of WARN.
+     * {@code doctor} and the console show them as usual.
      */
     public static FindingRegistry ofStartingNode(NodeRuntime runtime) {
         FindingRegistry registry = new FindingRegistry();

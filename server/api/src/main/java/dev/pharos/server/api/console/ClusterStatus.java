@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param noDatabaseMillis how long this node has been unable to use its database. Absent if it can.
  * @param hasHadDatabase comes with noDatabaseMillis. False if this node has not used its database
  *     since it started.
- * @param database the address and the name of this node's database. Absent if it uses none.
+ * @param database the addresses of the database servers, separated by commas. Absent if this node
+ *     uses no database, or if the caller is not an administrator.
  */
 public record ClusterStatus(
         boolean standalone,

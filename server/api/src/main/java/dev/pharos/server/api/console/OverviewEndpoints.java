@@ -59,6 +59,14 @@ public record OverviewEndpoints(
             List<PushSample> pushes,
             List<Subscriber> slow) {}
 
+    /**
+     * Where a node stores its configurations.
+     *
+     * @param database the addresses of the database servers, separated by commas. The node uses one
+     *     of these servers. Only administrators get the addresses.
+     */
+    public record StoragePlace(boolean hasDatabase, Optional<String> database) {}
+
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
@@ -81,6 +89,13 @@ public record OverviewEndpoints(
                                         + " also shows the reason")
                         .at("/v3/console/ops/cluster")
                         .answersAlways(ClusterStatus.class, this::cluster),
+                get(USER, "Shows whether this node uses a database, without asking other nodes")
+                        .at("/v3/console/ops/storage")
+                        .answersAlways(
+                                StoragePlace.class,
+                                r ->
+                                        new StoragePlace(
+                                                database.isPresent(), databaseFor(r.caller()))),
                 get(USER, "Shows the permissions of the caller")
                         .at("/v3/console/ops/rights")
                         .answersAlways(
@@ -153,6 +168,10 @@ public record OverviewEndpoints(
                 noLeader.map(_ -> dataAge.hasHadLeader()),
                 noDatabase,
                 noDatabase.map(_ -> dataAge.hasHadDatabase()),
-                database);
+                databaseFor(request.caller()));
+    }
+
+    private Optional<String> databaseFor(Caller caller) {
+        return database.filter(_ -> counts.access().isAdmin(caller));
     }
 }

@@ -86,7 +86,7 @@ public final class CodedErrors {
     private static Coded coded(Fault fault) {
         return switch (fault) {
             case Fault.Invalid one ->
-                    new Coded("invalid")
+                    new Coded(one.topic() == Fault.Topic.UNKNOWN_NODE ? "not-found" : "invalid")
                             .with("field", one.field())
                             .with("value", one.shownValue())
                             .with("expected", one.expected())

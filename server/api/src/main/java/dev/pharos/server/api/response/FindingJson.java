@@ -33,7 +33,7 @@ public final class FindingJson {
         if (impact == Impact.NO_WRITES) {
             json.flag("refusesWrites", true);
         }
-        if (impact == Impact.WARNING) {
+        if (impact == Impact.ADVICE) {
             json.flag("advice", true);
         }
         if (entry.isConsequence()) {

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.transfer;
 
+import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import java.util.ArrayList;
@@ -161,10 +162,11 @@ final class ArchiveMetadata {
         }
         for (String name : List.of("group", "dataId")) {
             if (members.getOrDefault(name, "").isBlank()) {
-                throw invalid(
+                Phrase expected =
                         new Phrase("{name} to be set in the entry that starts{place}")
                                 .with("name", name)
-                                .with("place", place));
+                                .with("place", place);
+                throw invalid(Fault.Topic.INCOMPLETE_ENTRY, expected);
             }
         }
         return Map.copyOf(members);
@@ -222,6 +224,11 @@ final class ArchiveMetadata {
     }
 
     private static FaultException invalid(Phrase expected) {
-        return FaultException.invalid(FILE, new Phrase("unreadable"), expected);
+        return invalid(Fault.Topic.OTHER, expected);
+    }
+
+    private static FaultException invalid(Fault.Topic topic, Phrase expected) {
+        return new FaultException(
+                new Fault.Invalid(topic, FILE, new Phrase("unreadable"), expected));
     }
 }

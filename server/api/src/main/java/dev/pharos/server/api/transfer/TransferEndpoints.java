@@ -155,13 +155,16 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
         return supplyAsync(() -> importResponseV1(request), tasks);
     }
 
-    /** Answers an invalid metadata file with a result in JSON, as Nacos 2.5.1 does. */
+    /**
+     * Answers an incomplete entry in the metadata file with a result in JSON, as Nacos 2.5.1 does.
+     * A file with the wrong structure gets an HTTP error, also as in Nacos.
+     */
     private HttpResponse importResponseV1(Request request) {
         try {
             return importArchive(request).responseV1("import success");
         } catch (FaultException e) {
             if (e.fault() instanceof Fault.Invalid invalid
-                    && invalid.field().english().equals(ArchiveMetadata.FILE)) {
+                    && invalid.topic() == Fault.Topic.INCOMPLETE_ENTRY) {
                 return ConfigResponses.result(
                         200,
                         METADATA_INVALID_V1,

@@ -53,7 +53,7 @@ final class WrittenByHand {
      *
      * @param outage whether writes are refused or a node is unreachable
      * @param refusesWrites whether the finding says why a node refuses writes
-     * @param advice whether everything works, and the finding only names a risk
+     * @param advice whether everything works, and the finding only names a risk of the set-up
      * @param consequence whether this finding follows from the nearest earlier finding without this
      *     field
      * @param nodes the nodes that report the finding. Absent on a standalone node.

@@ -146,8 +146,9 @@ public final class NamespaceCli {
 
     @Command(
             description =
-                    "Remove a namespace. Its configurations and services are not"
-                            + " removed. The namespace stays in the list until it is empty.",
+                    "Remove an empty namespace. If the namespace still has configurations"
+                            + " or services, the command keeps them, and the namespace disappears"
+                            + " after you have removed them.",
             footer = "  pharos namespace remove test")
     void remove(
             @Mixin NodeCommand command, @Parameters(paramLabel = "ID", description = ID) String id)

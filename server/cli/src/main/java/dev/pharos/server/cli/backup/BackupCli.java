@@ -123,6 +123,7 @@ public final class BackupCli implements Callable<Integer> {
                 }
             }
         }
+        command.noteServerOfVariable();
         command.node().download("POST", PATH, part);
         return false;
     }

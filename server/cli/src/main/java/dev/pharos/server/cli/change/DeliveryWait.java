@@ -166,14 +166,16 @@ public record DeliveryWait(
                     new Phrase("  node {node} does not answer, so its listeners are unknown")
                             .with("node", node));
         }
-        for (String node : delivery.stoppedNodes()) {
-            lines.add(
-                    new Phrase(
-                                    "  node {node} is stopped; its clients are counted"
-                                            + " only if they have moved to another node")
-                            .with("node", node));
-        }
         return lines;
+    }
+
+    /** Returns one warning for each stopped node, because its clients may not be counted. */
+    public static List<Phrase> warnings(Delivery delivery) {
+        Phrase warning =
+                new Phrase(
+                        "pharos: warning: node {node} is stopped. Clients that have not"
+                                + " moved to another node may still have the old content");
+        return delivery.stoppedNodes().stream().map(node -> warning.with("node", node)).toList();
     }
 
     /** Returns the address of a listener, with its port if that is known. */

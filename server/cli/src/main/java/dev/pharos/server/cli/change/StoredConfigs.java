@@ -131,10 +131,8 @@ public record StoredConfigs(OpsClient ops) {
      * mistyped.
      */
     public void requireKnown(Namespace namespace) throws IOException {
-        Map<String, String> search = query(namespace, "", "");
-        search.putAll(Map.of("search", "accurate", "pageNo", "1", "pageSize", "1"));
         if (!isCreated(namespace)
-                && ops.node().object(CONFIGS, search).objects("pageItems").isEmpty()) {
+                && ops.node().object(CONFIGS, firstOf(namespace)).objects("pageItems").isEmpty()) {
             throw unknown(namespace);
         }
     }
@@ -151,13 +149,58 @@ public record StoredConfigs(OpsClient ops) {
      * A user who may not list the namespaces gets no warning.
      */
     public void warnUnlessCreated(Namespace namespace, OutputFormat format) throws IOException {
-        if (!namespace.isPublic()
-                && ops.node().find(NAMESPACES, Map.of()).isSuccess()
-                && !isCreated(namespace)) {
+        if (isMissing(namespace)) {
             format.note(
-                    new Phrase("pharos: warning: {text}")
-                            .with("text", Phrase.messageOf(unknown(namespace))));
+                    new Phrase(
+                                    "pharos: warning: the namespace {id} has not been"
+                                            + " created, but the configuration is written"
+                                            + " anyway (see {list}; to create the namespace,"
+                                            + " run {create})")
+                            .with("id", namespace.id())
+                            .with("list", ops.command("namespace list"))
+                            .with(
+                                    "create",
+                                    ops.command(
+                                            "namespace create " + Words.quoted(namespace.id()))));
         }
+    }
+
+    /**
+     * Explains an empty list: fails if the namespace was not created and has no configurations.
+     * Does nothing if the user may not list the namespaces.
+     */
+    public void failIfUnknown(Namespace namespace) throws IOException {
+        if (isMissing(namespace)) {
+            NodeClient.Response first = ops.node().find(CONFIGS, firstOf(namespace));
+            if (!first.isSuccess() || ops.node().object(first).objects("pageItems").isEmpty()) {
+                throw unknown(namespace);
+            }
+        }
+    }
+
+    /**
+     * Returns whether a namespace was not created. Returns false if the user may not list the
+     * namespaces.
+     */
+    private boolean isMissing(Namespace namespace) throws IOException {
+        if (namespace.isPublic()) {
+            return false;
+        }
+        NodeClient.Response listed = ops.node().find(NAMESPACES, Map.of());
+        return listed.isSuccess()
+                && !contains(ops.node().object(listed).objects("data"), namespace);
+    }
+
+    private static boolean contains(List<JsonObject> namespaces, Namespace namespace) {
+        return namespaces.stream()
+                .anyMatch(one -> Namespace.of(one.text("namespace", "")).equals(namespace));
+    }
+
+    /** Returns the search for the first configuration of a namespace. */
+    private static Map<String, String> firstOf(Namespace namespace) {
+        Map<String, String> search = query(namespace, "", "");
+        search.putAll(Map.of("search", "accurate", "pageNo", "1", "pageSize", "1"));
+        return search;
     }
 
     private static Map<String, String> query(Namespace namespace, String group, String dataId) {
@@ -173,9 +216,7 @@ public record StoredConfigs(OpsClient ops) {
 
     /** Returns whether the namespace is the public namespace or was created. */
     public boolean isCreated(Namespace namespace) throws IOException {
-        return namespace.isPublic()
-                || namespaces().stream()
-                        .anyMatch(one -> Namespace.of(one.text("namespace", "")).equals(namespace));
+        return namespace.isPublic() || contains(namespaces(), namespace);
     }
 
     private IOException unknown(Namespace namespace) {

@@ -83,6 +83,7 @@ public final class WaitOptions {
                             .with("reason", result.failure().get()));
         }
         result.delivery().map(DeliveryWait::describe).orElse(List.of()).forEach(lines);
+        result.delivery().map(DeliveryWait::warnings).orElse(List.of()).forEach(format::note);
         if (!wait.isForAll()) {
             result.delivery().stream()
                     .flatMap(one -> one.grays().stream())

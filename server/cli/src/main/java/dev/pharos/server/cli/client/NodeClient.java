@@ -220,7 +220,7 @@ public final class NodeClient {
      * Creates a client for an address that a user has typed. The scheme and the context path are
      * optional.
      *
-     * @param option the name of the command line option that gave the address
+     * @param option the name of the command line option or of the variable that gave the address
      */
     public static NodeClient forAddress(String option, String address) throws IOException {
         String whole = address.contains("://") ? address : "http://" + address;
@@ -234,7 +234,8 @@ public final class NodeClient {
                             .with("address", address));
         }
         NodeClient client = new NodeClient(whole.replaceAll("/$", ""));
-        client.option = option;
+        // A message can suggest only an option, and --server overrides a variable.
+        client.option = option.startsWith("-") ? option : SERVER;
         if (List.of("", "/").contains(uri.get().getPath())) {
             client.root = client.base;
             client.base += USUAL_CONTEXT;

@@ -1,6 +1,7 @@
 package dev.pharos.server.cli.config;
 
 import dev.pharos.core.model.BuiltInUsers;
+import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.config.GrayListEndpoints.GrayConfig;
 import dev.pharos.server.api.config.GrayListEndpoints.GraySummary;
@@ -121,6 +122,9 @@ public final class ConfigCli {
         OpsClient ops = command.ops();
         List<JsonObject> found = ops.node().pages(StoredConfigs.CONFIGS, search, "pageItems");
         List<GrayConfig> grays = ops.grays(search);
+        if (found.isEmpty() && grays.isEmpty()) {
+            new StoredConfigs(ops).failIfUnknown(Namespace.of(namespace));
+        }
         if (command.json()) {
             command.result(
                     json ->

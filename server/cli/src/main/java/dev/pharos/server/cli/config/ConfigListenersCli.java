@@ -62,6 +62,7 @@ final class ConfigListenersCli implements Callable<Integer> {
                     .print();
         }
         DeliveryWait.describe(delivery).forEach(command::line);
+        DeliveryWait.warnings(delivery).forEach(command::note);
         delivery.grays().forEach(gray -> GrayDoubts.describe(gray).forEach(command::note));
         command.result(json -> json.members(delivery).message("clients", listeners));
         return md5.isPresent() && delivery.isComplete() ? 0 : ExitCodes.NEGATIVE;

@@ -3,6 +3,7 @@ package dev.pharos.server.cli.config;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cli.client.NotFoundException;
 import dev.pharos.server.service.recovery.RecoveryChoice;
 import dev.pharos.server.service.recovery.RecoveryPreview;
 import dev.pharos.server.service.recovery.RecoveryPreview.CachedVersion;
@@ -71,7 +72,7 @@ record ConfigRecoveryPlan(RecoveryPreview preview, List<String> chosen) {
             }
         }
         if (!unused.isEmpty()) {
-            throw new PhrasedException(
+            throw new NotFoundException(
                     new Phrase(
                                     "nothing was changed: no client can return a"
                                             + " version with the md5 {md5}; run the command"

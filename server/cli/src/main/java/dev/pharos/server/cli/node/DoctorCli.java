@@ -103,6 +103,9 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
             description = "With --server: the gRPC port minus the HTTP port (default: 1000).")
     private int grpcOffset = 1000;
 
+    /** The option or the variable that gave the address of the node. */
+    private String serverSource = "--server";
+
     @Option(
             names = "--language",
             paramLabel = "en|zh",
@@ -129,8 +132,11 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
                             .with("language", language.get()));
         }
         ParseResult given = spec.commandLine().getParseResult();
-        if (!given.hasMatchedOption("--data") && !given.hasMatchedOption("--home")) {
-            server = server.or(NodeCommand::serverOfEnvironment);
+        if (server.isEmpty()
+                && !given.hasMatchedOption("--data")
+                && !given.hasMatchedOption("--home")) {
+            server = NodeCommand.serverOfEnvironment();
+            serverSource = NodeCommand.SERVER_VARIABLE;
         }
         List<ReportedFinding> findings =
                 server.isPresent() ? ofServer(server.get()) : ofFolder(start.dataOfStart());
@@ -152,7 +158,7 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
 
     private List<ReportedFinding> ofServer(String address)
             throws IOException, InterruptedException {
-        NodeClient node = tls.client(address);
+        NodeClient node = tls.client(serverSource, address);
         URL url = URI.create(node.base()).toURL();
         int port = url.getPort() < 0 ? url.getDefaultPort() : url.getPort();
         int grpcPort = port + grpcOffset;

@@ -49,6 +49,7 @@ public final class DrainCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        command.noteServerOfVariable();
         NodeClient node = command.node();
         if (undo) {
             node.object(node.delete(PATH, Map.of()));

@@ -31,6 +31,7 @@ final class RecoverCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        command.noteServerOfVariable();
         JsonObject plan =
                 command.node()
                         .call(

@@ -110,7 +110,7 @@ public final class SettingsCli implements Callable<Integer> {
                                     .with("place", one.place())
                                     .with("reason", one.ignored())));
         }
-        loaded.notes().forEach(note -> format.line(new Phrase("note: {note}").with("note", note)));
+        loaded.notes().forEach(note -> format.note(new Phrase("note: {note}").with("note", note)));
     }
 
     private static List<GivenSetting> ignored(LoadedSettings loaded) {

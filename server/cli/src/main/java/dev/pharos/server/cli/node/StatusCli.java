@@ -73,7 +73,7 @@ public final class StatusCli implements Callable<Integer> {
                         || health.text("status", "").equals("DEGRADED")
                         || findings.stream().anyMatch(one -> one.lacksKeyAt(self));
         List<JsonObject> members = node.object("/v1/core/cluster/nodes", Map.of()).objects("data");
-        Optional<String> database = database(node);
+        Database database = Database.of(node);
         command.result(
                 json ->
                         json.text("address", node.base())
@@ -83,7 +83,8 @@ public final class StatusCli implements Callable<Integer> {
                                 .text("cause", refused.orElse(Phrase.EMPTY).english())
                                 .text("refusedOnly", only.orElse(""))
                                 .text("mode", mode)
-                                .textOrNull("database", database)
+                                .textOrNull("database", database.place())
+                                .flag("databaseNeedsLogin", database.needsLogin())
                                 .flag("loginUnused", isUnused)
                                 .text("wire", state.text("version", ""))
                                 .number("services", counts.number("serviceCount", 0))
@@ -105,7 +106,7 @@ public final class StatusCli implements Callable<Integer> {
                 .column(new Phrase("INSTANCES"), one -> one.text("instanceCount", "0"))
                 .column(new Phrase("CLIENTS"), one -> one.text("clientCount", "0"))
                 .print();
-        database.ifPresent(one -> command.line(new Phrase("database: {place}").with("place", one)));
+        database.line().ifPresent(command::line);
         if (refused.isPresent()) {
             Phrase reason = shorten(refused.get(), findings, one -> one.refusesWritesAt(self));
             command.line(refusalLine(only, reason));
@@ -151,13 +152,43 @@ public final class StatusCli implements Callable<Integer> {
         return Json.parse(response.isSuccess() ? response.body() : "{}");
     }
 
-    /** Returns the node's database. A node tells its address only to a caller who has logged in. */
-    private static Optional<String> database(NodeClient node) throws IOException {
-        NodeClient.Response response = node.find("/v3/console/ops/cluster", Map.of());
-        JsonObject answer = Json.read(response.body()).orElse(JsonObject.EMPTY);
-        return response.isSuccess() && answer.members().get("data") instanceof JsonObject data
-                ? data.text("database")
-                : Optional.empty();
+    /**
+     * What a node says about its database.
+     *
+     * @param place the addresses of the database servers, separated by commas
+     * @param needsLogin whether the node withholds the answer, because the caller is not logged in
+     *     as an administrator
+     */
+    private record Database(Optional<String> place, boolean needsLogin) {
+        static Database of(NodeClient node) throws IOException {
+            NodeClient.Response response = node.find("/v3/console/ops/storage", Map.of());
+            if (!response.isSuccess()) {
+                return new Database(
+                        Optional.empty(), response.status() == HttpURLConnection.HTTP_FORBIDDEN);
+            }
+            JsonObject answer = Json.read(response.body()).orElse(JsonObject.EMPTY);
+            JsonObject data =
+                    answer.members().get("data") instanceof JsonObject object
+                            ? object
+                            : JsonObject.EMPTY;
+            Optional<String> place = data.text("database");
+            return new Database(place, place.isEmpty() && data.flag("hasDatabase", false));
+        }
+
+        Optional<Phrase> line() {
+            if (needsLogin) {
+                return Optional.of(
+                        new Phrase(
+                                "database: shown only to an administrator (to log in, set"
+                                        + " PHAROS_USER and PHAROS_PASSWORD)"));
+            }
+            return place.map(
+                    one ->
+                            one.contains(",")
+                                    ? new Phrase("database: one of the servers {places}")
+                                            .with("places", one)
+                                    : new Phrase("database: {place}").with("place", one));
+        }
     }
 
     /** Replaces the text of a problem with a reference, if a finding explains that problem. */

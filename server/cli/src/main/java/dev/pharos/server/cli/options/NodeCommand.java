@@ -19,6 +19,9 @@ import picocli.CommandLine.Option;
  * format. If the selected node is unreachable, the command fails instead of trying another node.
  */
 public final class NodeCommand extends OutputFormat {
+    /** The environment variable that replaces {@code --server}. */
+    public static final String SERVER_VARIABLE = "PHAROS_SERVER";
+
     @Option(
             names = "--server",
             paramLabel = "HOST:PORT",
@@ -47,7 +50,11 @@ public final class NodeCommand extends OutputFormat {
     public NodeClient node() throws IOException {
         if (connected == null) {
             NodeClient client =
-                    isNamed() ? tls.client(address().orElseThrow()) : localClient(data());
+                    isNamed()
+                            ? tls.client(
+                                    server.isEmpty() ? SERVER_VARIABLE : "--server",
+                                    address().orElseThrow())
+                            : localClient(data());
             client.onStaleData(
                     text -> note(new Phrase("pharos: warning: {text}").with("text", text)));
             String user = System.getenv().getOrDefault("PHAROS_USER", "");
@@ -56,6 +63,25 @@ public final class NodeCommand extends OutputFormat {
                     user.isEmpty() || password.isEmpty() ? client : client.loggedIn(user, password);
         }
         return connected;
+    }
+
+    /**
+     * Names the node on standard error if PHAROS_SERVER has selected it. Call this in commands that
+     * people combine with {@code shutdown.sh} or {@code restore}, because those two always act on
+     * the local node.
+     */
+    public void noteServerOfVariable() {
+        if (server.isEmpty()) {
+            address()
+                    .ifPresent(
+                            node ->
+                                    note(
+                                            new Phrase(
+                                                            "pharos: note: using the node"
+                                                                    + " {node}, because"
+                                                                    + " PHAROS_SERVER is set")
+                                                    .with("node", node)));
+        }
     }
 
     /** Returns a client for the operators' API of the selected node. */
@@ -99,7 +125,10 @@ public final class NodeCommand extends OutputFormat {
         return address().isPresent();
     }
 
-    /** Returns the address of {@code --server}. Both options take precedence over the variable. */
+    /**
+     * Returns the address from {@code --server}, or else from PHAROS_SERVER. The variable is
+     * ignored if {@code --data} selects a local node.
+     */
     private Optional<String> address() {
         if (!server.isEmpty()) {
             return Optional.of(server);
@@ -109,6 +138,6 @@ public final class NodeCommand extends OutputFormat {
 
     /** Returns the address in the variable PHAROS_SERVER, which replaces {@code --server}. */
     public static Optional<String> serverOfEnvironment() {
-        return Optional.ofNullable(System.getenv("PHAROS_SERVER")).filter(one -> !one.isBlank());
+        return Optional.ofNullable(System.getenv(SERVER_VARIABLE)).filter(one -> !one.isBlank());
     }
 }

@@ -44,8 +44,12 @@ public final class TlsOptions {
             description = "The private key for --cert, if the key is in a separate file.")
     private Optional<Path> key = Optional.empty();
 
-    /** Returns a client for a node's address. With a TLS option, the default scheme is HTTPS. */
-    public NodeClient client(String server) throws IOException {
+    /**
+     * Returns a client for a node's address. With a TLS option, the default scheme is HTTPS.
+     *
+     * @param source the option or the variable that gave the address, for error messages
+     */
+    public NodeClient client(String source, String server) throws IOException {
         if (key.isPresent() && certificate.isEmpty()) {
             throw new PhrasedException(
                     new Phrase(
@@ -55,11 +59,11 @@ public final class TlsOptions {
                             .with("certificate", CERTIFICATE));
         }
         if (ca.isEmpty() && certificate.isEmpty()) {
-            return NodeClient.forAddress(server);
+            return NodeClient.forAddress(source, server);
         }
         String password = System.getenv().getOrDefault("PHAROS_KEY_PASSWORD", "");
         var trusted = ca.map(file -> new TrustFile(new NamedFile(CA, file), password));
-        return NodeClient.forAddress(server.contains("://") ? server : "https://" + server)
+        return NodeClient.forAddress(source, server.contains("://") ? server : "https://" + server)
                 .withTls(new ClientTls(trusted, certificate.map(file -> own(file, password))));
     }
 

@@ -13,6 +13,7 @@ import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.RequestText;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.change.WaitOptions;
+import dev.pharos.server.cli.client.NotFoundException;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
@@ -70,9 +71,12 @@ public final class RequestCli {
         namespace.ifPresent(id -> search.put("namespaceId", Namespace.of(id).id()));
         List<RequestSummary> found =
                 ops.pages("/request/list", search, Integer.MAX_VALUE, RequestSummary.class);
+        if (found.isEmpty() && namespace.isPresent()) {
+            new StoredConfigs(ops).failIfUnknown(Namespace.of(namespace.get()));
+        }
         command.result(json -> json.message("requests", found));
         if (found.isEmpty()) {
-            command.line(
+            command.note(
                     showsAll
                             ? new Phrase("there are no requests")
                             : new Phrase(
@@ -215,7 +219,7 @@ public final class RequestCli {
         for (String name : dropped == null ? List.<String>of() : dropped) {
             ConfigKey key = options.key(namespace, name, known);
             if (!known.contains(key)) {
-                throw new PhrasedException(
+                throw new NotFoundException(
                         new Phrase("--drop: request {id} does not change {name}")
                                 .with("id", id)
                                 .with("name", key));

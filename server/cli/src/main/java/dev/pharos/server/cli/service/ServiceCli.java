@@ -2,11 +2,13 @@ package dev.pharos.server.cli.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.Forms;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
@@ -71,6 +73,9 @@ public final class ServiceCli {
         Map<String, String> query = Map.of("namespaceId", namespace, "withInstances", "false");
         NodeClient node = command.node();
         List<JsonObject> services = node.pages("/v1/ns/catalog/services", query, "serviceList");
+        if (services.isEmpty()) {
+            new StoredConfigs(command.ops()).failIfUnknown(Namespace.of(namespace));
+        }
         Optional<UnconfirmedCounts> unconfirmed = UnconfirmedCounts.find(node, namespace);
         BiConsumer<JsonWriter, JsonObject> members =
                 (json, service) -> {
@@ -236,8 +241,14 @@ public final class ServiceCli {
     int history(@Mixin NodeCommand command, @Mixin EventQuery query) throws IOException {
         JsonObject history = data(command, "/v3/admin/ns/service/history", query.parameters());
         List<JsonObject> events = history.objects("pageItems");
-        int status = events.isEmpty() ? ExitCodes.NEGATIVE : 0;
         List<String> silent = history.texts("silentNodes");
+        boolean isUnknown =
+                events.isEmpty()
+                        && silent.isEmpty()
+                        && command.node()
+                                .find("/v2/ns/service", query.service.parameters())
+                                .isMissingService();
+        int status = isUnknown ? ExitCodes.NEGATIVE : 0;
         if (command.json()) {
             command.result(
                     json ->

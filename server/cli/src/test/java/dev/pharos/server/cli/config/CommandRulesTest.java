@@ -1,14 +1,21 @@
 package dev.pharos.server.cli.config;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.change.DeliveryWait;
+import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.config.CliNode.Result;
+import dev.pharos.server.service.review.DeliveryService.Delivery;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,8 +40,14 @@ final class CommandRulesTest {
                 config promote nope --from public --to test
                 config rollback --to 10m --namespace nope
                 config pull % --namespace nope
-                config export %
+                config export % --namespace test
                 config export % --namespace nope
+                config list --namespace nope
+                service list --namespace nope
+                request list --namespace nope
+                config rollback --to 10m --user nope
+                config recover --choose 0123456789abcdef0123456789abcdef
+                request revise 1 --drop nope
                 request show 99
                 request approve 99
                 request publish 99
@@ -55,6 +68,9 @@ final class CommandRulesTest {
                 """;
         try (CliNode at = new CliNode(folder)) {
             at.as("admin", "namespace create test").exits(0);
+            at.publish("", "g", "a.txt", "a");
+            Path file = Files.writeString(folder.resolve("content"), "b");
+            at.as("admin", "config put b.txt % --request note", file).exits(0);
             assertSoftly(
                     softly ->
                             commands.lines()
@@ -79,6 +95,68 @@ final class CommandRulesTest {
     }
 
     @Test
+    void anEmptyListOfSomethingThatExistsIsNoFailure() throws Exception {
+        try (CliNode at = new CliNode(folder)) {
+            at.as("admin", "namespace create test").exits(0);
+            at.publish("uncreated", "g", "a.txt", "a");
+            at.as("ann", "config list --namespace test").exits(0);
+            at.as("ann", "config list --namespace uncreated --group nope").exits(0);
+            at.as("ann", "service list --namespace test").exits(0);
+            Result requests = at.as("ann", "request list --namespace test").exits(0);
+            assertThat(requests.out()).isEmpty();
+            assertThat(requests.err()).contains("there are no pending requests");
+
+            new NodeClient(at.base()).post("/v1/ns/service", Map.of("serviceName", "quiet"));
+            at.as("admin", "service history quiet").exits(0);
+        }
+    }
+
+    @Test
+    void anEmptyListIsNoFailureForAUserWhoMayNotListNamespaces() throws Exception {
+        HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        node.createContext(
+                "/",
+                exchange -> {
+                    try (exchange) {
+                        boolean isAllowed =
+                                exchange.getRequestURI().getPath().endsWith("/services");
+                        exchange.sendResponseHeaders(isAllowed ? 200 : 403, 0);
+                        exchange.getResponseBody().write("{\"serviceList\":[]}".getBytes(UTF_8));
+                    }
+                });
+        node.start();
+        try {
+            String address = "127.0.0.1:" + node.getAddress().getPort();
+            CliNode.run("service list --namespace nope --server %", address).exits(0);
+        } finally {
+            node.stop(0);
+        }
+    }
+
+    @Test
+    void statusSaysThatTheDatabaseNeedsALogin() throws Exception {
+        try (CliNode at = new CliNode(folder)) {
+            assertThat(at.as("admin", "status").exits(0).out()).doesNotContain("database");
+            assertThat(CliNode.run("status --server %", at.base()).exits(0).out())
+                    .contains("database: shown only to an administrator");
+            assertThat(
+                            CliNode.run("status --json --server %", at.base())
+                                    .json()
+                                    .flag("databaseNeedsLogin", false))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void aStoppedNodeIsAWarningAndNoPartOfTheResult() {
+        var delivery = new Delivery(0, 0, 0, 0, List.of(), List.of(), List.of("a:1"), List.of());
+        assertThat(DeliveryWait.describe(delivery))
+                .noneMatch(line -> line.english().contains("a:1"));
+        assertThat(DeliveryWait.warnings(delivery).getFirst().english())
+                .contains("warning: node a:1 is stopped");
+    }
+
+    @Test
     void everyWriteRecordsItsUserAlthoughClientsNeedNoLogin() throws Exception {
         Path file = Files.writeString(folder.resolve("content"), "a");
         try (CliNode at = new CliNode(folder)) {
@@ -94,7 +172,8 @@ final class CommandRulesTest {
             assertThat(at.as("ann", "config history b.txt --json").json().objects("history"))
                     .singleElement()
                     .satisfies(row -> assertThat(row.text("srcUser", "")).isEmpty());
-            // The name does not bring the permissions with it.
+            // The login only names the author. Clients need no login here, so a user without
+            // permissions may write too.
             at.as("guest", "config put b.txt %", file).exits(0);
         }
     }
@@ -177,13 +256,24 @@ final class CommandRulesTest {
     @Test
     void theVariableReplacesTheOptionServer() throws Exception {
         try (CliNode at = new CliNode(folder)) {
-            assertThat(statusWith(at.base())).isZero();
-            assertThat(statusWith("127.0.0.1:1", "--server", at.base())).isZero();
-            assertThat(statusWith("127.0.0.1:1", "--data", folder + "/ann")).isZero();
+            runWith(at.base(), "status").exits(0);
+            runWith("127.0.0.1:1", "status", "--server", at.base()).exits(0);
+            runWith("127.0.0.1:1", "status", "--data", folder + "/ann").exits(0);
+            for (String command : List.of("status", "doctor")) {
+                assertThat(runWith("not an address", command).exits(2).err())
+                        .contains("PHAROS_SERVER not an address");
+            }
+            for (String line :
+                    List.of("drain --undo", "backup " + folder + "/b", "cluster recover")) {
+                assertThat(runWith(at.base(), line.split(" ")).err())
+                        .as(line)
+                        .contains(at.base() + ", because PHAROS_SERVER is set");
+            }
         }
     }
 
-    private static int statusWith(String variable, String... options) throws Exception {
+    /** Runs a command in a new process whose PHAROS_SERVER has the given value. */
+    private static Result runWith(String variable, String... command) throws Exception {
         List<String> words =
                 new ArrayList<>(
                         List.of(
@@ -191,14 +281,13 @@ final class CommandRulesTest {
                                 "-XX:TieredStopAtLevel=1",
                                 "-cp",
                                 System.getProperty("java.class.path"),
-                                CliMain.class.getName(),
-                                "status"));
-        words.addAll(List.of(options));
+                                CliMain.class.getName()));
+        words.addAll(List.of(command));
         ProcessBuilder builder =
-                new ProcessBuilder(words)
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+                new ProcessBuilder(words).redirectOutput(ProcessBuilder.Redirect.DISCARD);
         builder.environment().put("PHAROS_SERVER", variable);
-        return builder.start().waitFor();
+        Process process = builder.start();
+        String err = new String(process.getErrorStream().readAllBytes(), UTF_8);
+        return new Result(process.waitFor(), "", err);
     }
 }

@@ -112,7 +112,7 @@ final class ConfigRollbackCliTest {
         Instant time = mark();
         assertThat(back("typo", time, " a b").exits(1).err()).contains("history contain b");
         assertThat(back("tyop", time, "").exits(1).err()).contains("Check its id");
-        assertThat(back("typo", time, " --user bbo").exits(2).err())
+        assertThat(back("typo", time, " --user bbo").exits(1).err())
                 .contains("user bbo has changed none");
         back("typo", time, " --group h").exits(1);
         back("typo", time, " --user= --apply").exits(2);

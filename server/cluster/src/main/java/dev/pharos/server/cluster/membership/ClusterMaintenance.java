@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.membership;
 
+import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
@@ -136,8 +137,12 @@ public record ClusterMaintenance(
     private static Node find(Cluster cluster, NodeAddress address) {
         List<NodeAddress> all = cluster.nodes().stream().map(Node::address).toList();
         if (!all.contains(address)) {
-            throw FaultException.invalid(
-                    "to", address.toString(), new Phrase("one of {all}").with("all", all));
+            throw new FaultException(
+                    new Fault.Invalid(
+                            Fault.Topic.UNKNOWN_NODE,
+                            "to",
+                            address.toString(),
+                            new Phrase("one of {all}").with("all", all)));
         }
         return cluster.nodes().get(all.indexOf(address));
     }

@@ -161,7 +161,7 @@ public final class HttpApis {
                         new AuthSettings(settings)
                                 .authentication(
                                         node.components().operator().map(OperatorAccess::token)));
-        accounts.access().identifyAuthors(authenticator::ownerOfToken);
+        accounts.access().findTokenOwnersWith(authenticator::ownerOfToken);
 
         Supplier<List<ClientConnection>> connected = () -> List.copyOf(payloads.connections());
         ClientDirectory clients =

@@ -12,7 +12,8 @@ import java.util.Optional;
 /**
  * The replaceable components of a node, such as its storage and its cluster connection.
  *
- * @param database the address of the database without a login, or empty if the node uses none
+ * @param database the addresses of the database servers, without user and password, separated by
+ *     commas. Empty if the node uses no database.
  * @param storageFactory opens the durable storage
  * @param ephemeralSnapshot the file that preserves ephemeral instances across a restart, or empty
  *     if they are not preserved

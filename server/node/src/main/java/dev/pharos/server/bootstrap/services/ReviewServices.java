@@ -68,7 +68,6 @@ public record ReviewServices(
         return new NamespaceGuard(
                 reviews,
                 new SafeguardCopy(reviews, log.database().map(DatabaseControl::safeguards)),
-                accounts.verifier()::verifyNow,
                 () ->
                         log.member().status().get().flatMap(RaftStatus::leader).isPresent()
                                 && log.member().refusal().get().isEmpty());

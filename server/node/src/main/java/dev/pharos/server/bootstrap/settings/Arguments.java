@@ -162,7 +162,8 @@ public sealed interface Arguments {
                 return Optional.of(
                         new Phrase("unknown flag: {flag} (see --help)").with("flag", name));
             }
-            // A flag that a script appends must not become the value of the user's last flag.
+            // A following flag is never a value. The start scripts append their own flags, so a
+            // user's "--conf" without a file would otherwise take "--first-login=..." as its file.
             boolean hasNoValue =
                     equals < 0 && (next == words.size() || words.get(next).startsWith("--"));
             String value =

@@ -38,7 +38,8 @@ final class SkillEndpointsTest {
                     Settings.standard()
                             .with(SettingKeys.AUTH_ADMIN, false)
                             .with(SettingKeys.AUTH_CONSOLE, false)
-                            .with(SettingKeys.SKILL_INDEX, true),
+                            .with(SettingKeys.SKILL_INDEX, true)
+                            .with(SettingKeys.FIRST_ADMIN, false),
                     InMemoryStorage.components());
 
     SkillEndpointsTest() throws Exception {}
@@ -65,6 +66,12 @@ final class SkillEndpointsTest {
                         "{\"details\":{\"description\":\"\",\"bizTags\":\"\""
                                 + ",\"enable\":true,\"scope\":\"PRIVATE\"}")
                 .contains("{\"version\":\"0.0.1\",\"status\":\"online\",\"author\":");
+    }
+
+    @Test
+    void recordsTheAuthorOfADraftAlthoughTheApiNeedsNoLogin() throws Exception {
+        node.upload(node.admin(), API + "/upload", zip(Map.of("SKILL.md", MAIN)));
+        assertThat(node.read("skill_pdf", "pharos_state.json")).contains("\"author\":\"nacos\"");
     }
 
     @Test

@@ -79,6 +79,7 @@ final class AccessTest {
                     "GET /v3/console/ops/config/version",
                     "GET /v3/console/ops/service/troubled",
                     "GET /v3/console/ops/rights",
+                    "GET /v3/console/ops/storage",
                     "GET /v3/console/cs/config/export2",
                     "POST /v3/console/cs/config/import",
                     "POST /v3/console/cs/config/clone",

@@ -328,6 +328,7 @@ final class OpsSchemasTest {
         call("POST /request/withdraw", "id=" + opposite.text("id", ""));
         call("GET /request/list", "");
         callAs(reviewer, "GET /rights", "");
+        callAs(reviewer, "GET /storage", "");
         call("DELETE /namespace/protection", "namespaceId=dev");
         JsonObject unchanged =
                 callWithJson("POST /request", "namespaceId=dev&publish=true&force=true", edits);

@@ -266,7 +266,7 @@ public final class AssetService {
                             new Version(
                                     number,
                                     Status.DRAFT,
-                                    caller.user(),
+                                    versions.configs().authorOf(caller),
                                     draft.commitMsg(),
                                     now,
                                     paths);

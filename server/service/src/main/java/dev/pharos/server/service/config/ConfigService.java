@@ -200,6 +200,11 @@ public final class ConfigService {
         return log.access().permits(caller, Action.READ, Resource.of(key));
     }
 
+    /** Returns the user name to record for a write, even if the caller's API needs no login. */
+    public String authorOf(Caller caller) {
+        return log.access().identify(caller).user();
+    }
+
     /**
      * Removes the gray release that selects clients by IP address, which Nacos calls a beta
      * release. Fails with {@code NotFound} if there is none.

@@ -104,7 +104,7 @@ public final class EncryptionWorker implements AutoCloseable {
             await(service.configs().decryptWith(service.keys()));
         }
         EncryptionView view = service.state().view();
-        if (view.round() == 0 || service.state().isStale()) {
+        if (view.round() == 0 || service.state().isUnreadable()) {
             return;
         }
         ClusterView.Cluster cluster = service.cluster().now();

@@ -57,16 +57,17 @@ public record Layouts(List<Layout> all) {
     }
 
     /**
-     * Returns whether a folder may hold a configuration. An old folder would undo the versions of a
-     * bundle.
+     * Returns whether {@code config pull} and {@code config sync} handle a configuration. They skip
+     * the parts of skills and prompts, because syncing an old folder would undo newer versions.
      */
     public static boolean belongsInFolder(ConfigKey key) {
         return !isInBundle(key);
     }
 
     /**
-     * Returns whether an object can be public. Even a former version of it must pass through {@link
-     * #copied}.
+     * Returns whether a configuration belongs to a skill or a prompt, which can be public or
+     * private. Pass an old version of such a configuration through {@link #copied} before you
+     * publish it again, so that it does not become public.
      */
     public static boolean hasScope(ConfigKey key) {
         return isInBundle(key);
@@ -83,7 +84,11 @@ public record Layouts(List<Layout> all) {
                 : Optional.empty();
     }
 
-    /** Names the owner of a configuration, if the API of that owner cannot make change requests. */
+    /**
+     * Returns the name of the skill or prompt that a configuration belongs to, or empty for any
+     * other configuration. The APIs of skills and prompts cannot create change requests, so the
+     * refusal in a protected namespace gives other advice for them.
+     */
     public static Optional<Phrase> ownerWithoutRequests(ConfigKey key) {
         if (!isInBundle(key)) {
             return Optional.empty();
@@ -106,8 +111,9 @@ public record Layouts(List<Layout> all) {
     }
 
     /**
-     * Returns where Pharos stores the labels of a configuration's owner, if a link cannot read them
-     * from Nacos. Nacos keeps the labels of prompts outside of its configurations.
+     * If a configuration belongs to a prompt, returns the key under which Pharos stores the labels
+     * of that prompt. A link cannot copy these labels from Nacos, because Nacos does not store them
+     * in a configuration.
      */
     public static Optional<ConfigKey> keyOfUncopiedLabels(ConfigKey key) {
         return AssetName.owning(key, ConfigMetadata.NONE)

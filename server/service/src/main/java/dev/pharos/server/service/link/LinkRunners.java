@@ -154,7 +154,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
                 leaderlessTicks > LEADERLESS_TICKS
                         && firstReachable(cluster).equals(cluster.self());
         // While this node replays its log, its links and instances may be outdated.
-        if ((leads || standsIn) && !here.log().machine().isStale()) {
+        if ((leads || standsIn) && !here.log().machine().isUnreadable()) {
             here.log().links().stream()
                     .filter(link -> !runners.containsKey(link.name()))
                     .forEach(this::run);

@@ -36,7 +36,7 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
      * release, and names the first of them.
      */
     public List<Findings.Finding> check() {
-        if (configs.withGrays().isEmpty() || requests.log().stateMachine().isStale()) {
+        if (configs.withGrays().isEmpty() || requests.log().stateMachine().isUnreadable()) {
             return List.of();
         }
         List<ConfigView> ofRemoved =

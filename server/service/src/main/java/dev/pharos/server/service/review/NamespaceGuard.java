@@ -9,12 +9,10 @@ import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.service.config.edit.WriteGuard;
 import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.Principal;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.state.SubjectMachine;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -22,15 +20,9 @@ import java.util.function.BooleanSupplier;
  * request. These settings also apply if the replicated log has lost them and only their copy in the
  * database remains.
  *
- * @param principalOfToken takes a token and the client address. It throws a {@code FaultException}
- *     if the token is not valid
  * @param takesWrites returns whether the replicated log has a leader and accepts writes
  */
-public record NamespaceGuard(
-        ReviewLog log,
-        SafeguardCopy copy,
-        BiFunction<String, String, Principal> principalOfToken,
-        BooleanSupplier takesWrites)
+public record NamespaceGuard(ReviewLog log, SafeguardCopy copy, BooleanSupplier takesWrites)
         implements WriteGuard {
 
     @Override
@@ -64,7 +56,7 @@ public record NamespaceGuard(
         if (!isProtected(service.namespace())) {
             return;
         }
-        Caller known = identify(caller);
+        Caller known = log.access().identify(caller);
         if (!isExempt(known, service.namespace())) {
             throw needsExemption(
                     new Phrase("the MCP or agent endpoints in the service {service}")
@@ -88,7 +80,7 @@ public record NamespaceGuard(
         if (!isProtected(key.namespace())) {
             return caller;
         }
-        Caller known = identify(caller);
+        Caller known = log.access().identify(caller);
         if (!isExempt(known, key.namespace())) {
             Optional<Phrase> owner = Layouts.ownerWithoutRequests(key);
             if (owner.isPresent()) {
@@ -119,7 +111,7 @@ public record NamespaceGuard(
     @Override
     public CompletionStage<Void> ready() {
         SubjectMachine<?, ?> marks = log.stateMachine();
-        return marks.isStale() || (marks.isBehind() && takesWrites.getAsBoolean())
+        return marks.isUnreadable() || (marks.isBehind() && takesWrites.getAsBoolean())
                 ? log.commands().log().barrier().thenCompose(_ -> copy.ready())
                 : copy.ready();
     }
@@ -148,26 +140,11 @@ public record NamespaceGuard(
     }
 
     /**
-     * Returns the caller with its user name filled in from its access token. The token is evaluated
-     * even if the caller used an API that needs no login.
-     */
-    Caller identify(Caller caller) {
-        try {
-            return caller.token()
-                    .map(token -> principalOfToken.apply(token, caller.claimedIp()))
-                    .map(caller::with)
-                    .orElse(caller);
-        } catch (FaultException _) {
-            return caller;
-        }
-    }
-
-    /**
-     * Works like {@link #identify}, but throws an {@code Unauthenticated} fault if the namespace is
-     * protected and the caller is not logged in.
+     * Works like {@code AccessControl.identify}, but throws an {@code Unauthenticated} fault if the
+     * namespace is protected and the caller is not logged in.
      */
     Caller requireLogin(Caller caller, Namespace namespace) {
-        Caller known = identify(caller);
+        Caller known = log.access().identify(caller);
         if (known.user().isEmpty() && isProtected(namespace)) {
             throw FaultException.unauthenticated(
                     new Phrase("the namespace {id} is protected: log in first")

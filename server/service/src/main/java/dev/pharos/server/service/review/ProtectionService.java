@@ -97,7 +97,7 @@ public record ProtectionService(
     }
 
     public boolean isExempt(Caller caller, Namespace namespace) {
-        return guard.isExempt(guard.identify(caller), namespace);
+        return guard.isExempt(log.access().identify(caller), namespace);
     }
 
     /**

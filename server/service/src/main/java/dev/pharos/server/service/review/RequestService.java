@@ -71,7 +71,7 @@ public record RequestService(
 
     /** Returns the requests that the caller may read, newest first. */
     public List<ChangeRequest> all(Caller caller) {
-        Caller known = guard.identify(caller);
+        Caller known = log.access().identify(caller);
         return log.requests()
                 .filter(request -> permits(known, Action.READ, request))
                 .toList()
@@ -80,7 +80,7 @@ public record RequestService(
 
     public ChangeRequest get(Caller caller, long id) {
         ChangeRequest request = log.find(id);
-        if (!permits(guard.identify(caller), Action.READ, request)) {
+        if (!permits(log.access().identify(caller), Action.READ, request)) {
             throw FaultException.denied(
                     new Phrase("read"), new Phrase("change request {id}").with("id", id));
         }
@@ -99,7 +99,7 @@ public record RequestService(
 
     /** Returns the operations that the caller can currently perform on a request. */
     public List<Operation> operations(Caller caller, ChangeRequest request) {
-        Caller known = guard.identify(caller);
+        Caller known = log.access().identify(caller);
         if (known.user().isEmpty() && guard.isProtected(request.namespace())) {
             return List.of();
         }
@@ -160,7 +160,7 @@ public record RequestService(
 
     /** Returns whether a request of the caller needs the approval of a second user. */
     public boolean needsApproval(Caller caller, Namespace namespace) {
-        return !guard.needsNoApproval(guard.identify(caller), namespace);
+        return !guard.needsNoApproval(log.access().identify(caller), namespace);
     }
 
     private ChangeRequest create(Caller caller, Create create, Start start) {

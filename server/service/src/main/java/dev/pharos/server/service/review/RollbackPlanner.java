@@ -219,7 +219,7 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
     private static void requireKnownUser(Selection selection, String user, List<Past> known) {
         if (known.stream().noneMatch(selection::selects)) {
             throw FaultException.failedPrecondition(
-                    Fault.Topic.NAMESPACE,
+                    Fault.Topic.EMPTY_SELECTION,
                     selection.namespace().id(),
                     new Phrase(
                                     "the user {user} has changed none of the selected"

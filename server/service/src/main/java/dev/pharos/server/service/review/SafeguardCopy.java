@@ -212,7 +212,7 @@ public final class SafeguardCopy {
      * node is still replaying old log entries at startup.
      */
     private void noteEnded() {
-        if (!log.stateMachine().isStale()) {
+        if (!log.stateMachine().isUnreadable()) {
             ended.addAll(active);
             active = inLog();
             ended.removeAll(active);

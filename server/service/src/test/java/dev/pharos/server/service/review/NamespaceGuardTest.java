@@ -8,6 +8,8 @@ import dev.pharos.core.review.ReviewState;
 import dev.pharos.core.review.ReviewView;
 import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.fixtures.ManualRuntime;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.store.SafeguardStore;
 import dev.pharos.server.state.StateSettings;
@@ -44,10 +46,11 @@ final class NamespaceGuardTest {
                                         StateSettings.STANDARD,
                                         List.of(ReviewState.SUBJECT))
                                 .getFirst();
-        var log = new ReviewLog(runtime, null, machine, null);
+        var commands = new CommandWriter(null, new AccessControl(() -> null), null);
+        var log = new ReviewLog(runtime, commands, machine, null);
         var database = new Database(Set.of(new Safeguard(Safeguard.Kind.PROTECTION, PROD)));
         var copy = new SafeguardCopy(log, Optional.of(database));
-        var guard = new NamespaceGuard(log, copy, null, () -> true);
+        var guard = new NamespaceGuard(log, copy, () -> true);
 
         assertThatThrownBy(() -> register(guard, PROD)).hasMessageContaining("has not yet read");
 

@@ -101,8 +101,8 @@ public interface ClientDirectory {
      *
      * @param byNode one list for each node that has responded
      * @param silent the nodes that have not responded, or that could not track all their listeners
-     * @param stopped the nodes whose process has ended so long ago that their clients have moved.
-     *     They are not among the silent nodes.
+     * @param stopped the nodes that have been stopped for at least ten seconds. They are not listed
+     *     in {@code silent}. Their clients are included only if they have moved to another node.
      */
     record Listeners(
             List<List<Listener>> byNode, List<NodeAddress> silent, List<NodeAddress> stopped) {}

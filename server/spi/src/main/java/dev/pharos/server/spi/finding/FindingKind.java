@@ -1,5 +1,6 @@
 package dev.pharos.server.spi.finding;
 
+import static dev.pharos.server.spi.finding.Impact.ADVICE;
 import static dev.pharos.server.spi.finding.Impact.BROKEN;
 import static dev.pharos.server.spi.finding.Impact.DEGRADED;
 import static dev.pharos.server.spi.finding.Impact.INSECURE;
@@ -47,7 +48,7 @@ public enum FindingKind {
                     + "If all nodes run on one machine, you can instead use loopback addresses for"
                     + " all of them"),
     NODE_LISTED_TWICE(
-            WARNING,
+            ADVICE,
             CLUSTER,
             "{place}: the entries {entries} refer to the same node, so the cluster has fewer"
                     + " nodes than its list shows",
@@ -253,7 +254,7 @@ public enum FindingKind {
             "stop the node that runs on the copy (the newer node), move its data folder"
                     + " elsewhere, and start that node again"),
     EVEN_MEMBERS(
-            WARNING,
+            ADVICE,
             CLUSTER,
             "the cluster has 2 members, so the failure of either member stops durable writes.\n"
                     + "In return, every acknowledged write is on both members",
@@ -475,7 +476,7 @@ public enum FindingKind {
                     + "The node uses the previous certificate until you save the corrected file,"
                     + " and needs no restart"),
     PLAIN_TEXT_ACCEPTED(
-            WARNING,
+            ADVICE,
             MACHINE,
             "TLS is on, but unencrypted connections are still accepted, so their traffic can be"
                     + " read in the network",
@@ -488,7 +489,7 @@ public enum FindingKind {
                     + " with no client certificate",
             "once all connections use TLS, set {key}=false"),
     PEER_PORT_OPEN(
-            WARNING,
+            ADVICE,
             CLUSTER,
             "pharos.cluster.secret is not set, so the peer port accepts any process as a node if"
                     + " it connects from this machine or from an address in the node list.\n"
@@ -497,7 +498,7 @@ public enum FindingKind {
                     + " line and pharos.cluster.previous-secret=none, and restart the node. Then"
                     + " remove pharos.cluster.previous-secret in a second round of restarts"),
     PREVIOUS_SECRET_ACCEPTED(
-            WARNING,
+            ADVICE,
             CLUSTER,
             "{place} has pharos.cluster.previous-secret set, so it still accepts nodes that do not"
                     + " know the current cluster secret",
@@ -534,7 +535,7 @@ public enum FindingKind {
             "check the LDAP server, its certificate and the settings nacos.core.auth.ldap.*.\n"
                     + "This finding disappears as soon as the server answers a login again"),
     LDAP_IN_CLEAR(
-            WARNING,
+            ADVICE,
             OBSERVER,
             "passwords are sent to this LDAP server without encryption, so they can be read in"
                     + " the network",
@@ -614,7 +615,7 @@ public enum FindingKind {
             "let the provider send the roles as a list of names. If another claim has the roles,"
                     + " name it in nacos.core.auth.plugin.oidc.roles-claim"),
     SSO_NO_RIGHTS(
-            WARNING,
+            ADVICE,
             CLUSTER,
             "only {count} of {total} accounts from the identity provider have any rights, so"
                     + " other people can do nothing after they sign in.\n"
@@ -625,7 +626,7 @@ public enum FindingKind {
                     + "If some accounts should have no rights, list the wanted roles in"
                     + " pharos.auth.oidc.roles"),
     SSO_SETTING_IGNORED(
-            WARNING,
+            ADVICE,
             OBSERVER,
             "Pharos ignores this setting, so it may refuse requests that Nacos accepts.\n"
                     + "Pharos always checks the nonce and the audience, and asks no external"
@@ -633,7 +634,7 @@ public enum FindingKind {
             "grant the needed permissions to roles in Pharos, and let the provider add Pharos'"
                     + " client id to the audience of its tokens. Then remove the setting"),
     SSO_IN_CLEAR(
-            WARNING,
+            ADVICE,
             OBSERVER,
             "the connection to the identity provider is not encrypted, so an attacker in the"
                     + " network could forge logins",
@@ -646,7 +647,7 @@ public enum FindingKind {
             "roll the named configuration back in its history.\nOr delete the whole"
                     + " object with the API at /v3/admin/ai, and publish it again"),
     AI_ENTRY_IN_CLEAR(
-            WARNING,
+            ADVICE,
             CLUSTER,
             "some skills, prompts, MCP servers or agents named cipher-* cannot be"
                     + " encrypted ({count}), because their configurations do not have that"
@@ -655,7 +656,7 @@ public enum FindingKind {
                     + " under another name, and delete the old object.\nA skill or prompt can"
                     + " keep its secrets if its new name is shorter"),
     CIPHER_IN_CLEAR(
-            WARNING,
+            ADVICE,
             CLUSTER,
             "some configurations named cipher-* are stored unencrypted ({count}), so anybody who"
                     + " can read the storage can read them",
@@ -790,7 +791,7 @@ public enum FindingKind {
             "delete the row, or convert it to UTF-8 with SQL. A node shows a"
                     + " converted row after its next start"),
     ROWS_LEFT_OVER(
-            WARNING,
+            ADVICE,
             CLUSTER,
             "the table {place} has rows that Nacos 3.3 does not read, so they may belong to"
                     + " deleted configurations or stopped gray releases.\n"
@@ -839,7 +840,7 @@ public enum FindingKind {
             "add the database to the settings of these members, and restart them one by one"),
     STORE_NOT_SWITCHED(
             "store-not-used",
-            WARNING,
+            ADVICE,
             MACHINE,
             "{place} names a database, but this node has kept its configurations in its data"
                     + " folder until now, so it does not switch to the database automatically",
@@ -1015,7 +1016,7 @@ public enum FindingKind {
 
     // Problems with the node and its machine.
     SETTING_UNKNOWN(
-            WARNING,
+            ADVICE,
             OBSERVER,
             "{place} looks like a database or login setting, but Pharos does not recognize it, so"
                     + " it has no effect",
@@ -1138,7 +1139,7 @@ public enum FindingKind {
             "add memory or lower JVM_XMX. The node needs {rest} MB in addition to the heap"),
     FEW_OPEN_FILES(
             "too-few-open-files",
-            WARNING,
+            ADVICE,
             MACHINE,
             "this process can open only {count} files and connections, so further clients cannot"
                     + " connect.\n"
@@ -1183,7 +1184,7 @@ public enum FindingKind {
             "set nacos.naming.dns.namespace to the namespace's id (not its name), or create the"
                     + " namespace"),
     NACOS_WOULD_REFUSE(
-            WARNING,
+            ADVICE,
             OBSERVER,
             "a client or a configuration in the namespace \"{place}\" uses a value"
                     + " that Nacos 2.5.1 refuses, so it may be a mistake:"
@@ -1221,7 +1222,7 @@ public enum FindingKind {
                     + " know that the instances are dead, run `pharos service"
                     + " remove-unconfirmed`"),
     INSTANCES_NOT_CHECKED(
-            WARNING,
+            ADVICE,
             CLUSTER,
             "some persistent instances ({count} in total) are outside the networks allowed for"
                     + " health checks, so they are not checked and keep their last health"

@@ -17,6 +17,8 @@ public enum Impact {
     DEGRADED,
     /** Data was lost earlier, and everything works again. */
     LOSS,
-    /** Everything works, but there is a risk. */
-    WARNING
+    /** Everything works, but something has happened or a deadline is near. */
+    WARNING,
+    /** Everything works, but the set-up has a risk, which stays until an operator changes it. */
+    ADVICE
 }

@@ -90,6 +90,21 @@ final class FindingKindTest {
     }
 
     @Test
+    void eventsAndDeadlinesAreNotStandingAdvice() {
+        assertThat(
+                        List.of(
+                                FindingKind.INSTANCES_OF_MISSING_NODE,
+                                FindingKind.INSTANCE_HIDDEN,
+                                FindingKind.DATABASE_FAILED_OVER,
+                                FindingKind.REPEATED_ELECTIONS,
+                                FindingKind.DISK_NEARLY_FULL,
+                                FindingKind.CERTIFICATE_EXPIRES,
+                                FindingKind.TOKEN_EXPIRES))
+                .allMatch(kind -> kind.impact() == Impact.WARNING);
+        assertThat(FindingKind.PEER_PORT_OPEN.impact()).isEqualTo(Impact.ADVICE);
+    }
+
+    @Test
     void valuesStayText() {
         assertThat(FindingKind.CONSOLE_PORT.at("a").with("reason", "$1 \\ {place}").cause())
                 .endsWith(": $1 \\ {place}");

@@ -189,7 +189,7 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
                         && !log.guard().isProtected(namespace);
         Author author =
                 new Author(
-                        namesAuthor ? options.author() : log.access().asAuthor(admitted).user(),
+                        namesAuthor ? options.author() : log.access().identify(admitted).user(),
                         admitted.ip());
         List<Resolved> resolved = resolve(edits);
         if (options.isGenerated() || !log.guard().checksSyntax(namespace)) {

@@ -220,7 +220,7 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
     /** Makes the writes atomically, unless they are too large for one entry of the log. */
     @Override
     public void writeAll(List<Write> writes, Pace pace) throws RefusedException {
-
+        // As in an upload, the syntax check does not apply to the files of a skill.
         boolean isGenerated = writes.stream().map(Write::key).noneMatch(Layouts::hasSyntaxCheck);
         List<ConfigEdit> edits = new ArrayList<>();
         long free = WRITE_MAX_BYTES;
