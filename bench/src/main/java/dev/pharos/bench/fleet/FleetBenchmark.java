@@ -44,7 +44,8 @@ public final class FleetBenchmark {
     /**
      * Takes {@code SCRIPT FOLDER CLIENTS STEPS ADDRESSES KILLED}. If the addresses are empty,
      * starts three nodes. Otherwise {@code KILLED} is the address of the node to kill, or empty.
-     * With 0 steps, only measures the fleet at rest.
+     * {@code STEPS} is the length of the deployment, or the only phase to measure: {@code rest} or
+     * {@code warm-up}.
      */
     public static void main(String[] arguments) {
         EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -63,12 +64,23 @@ public final class FleetBenchmark {
             var benchmark =
                     new FleetBenchmark(
                             new Fleet(cluster, Integer.parseInt(arguments[2]) / Fleet.INSTANCES));
-            int steps = Integer.parseInt(arguments[3]);
-            benchmark.run(steps);
-            if (isOwn && steps > 0) {
-                benchmark.kill((nodes.leader().node() + 1) % ThreeMembers.SIZE);
-            } else if (!arguments[5].isEmpty()) {
-                benchmark.kill(addresses.indexOf(arguments[5]));
+            if (benchmark.pids.isEmpty()) {
+                ResultPrinter.print(
+                        "CPU and memory are not measured, because the nodes do not all run on this"
+                                + " machine as this user",
+                        List.of());
+            }
+            switch (arguments[3]) {
+                case "rest" -> benchmark.rest();
+                case "warm-up" -> benchmark.warmUp();
+                default -> {
+                    benchmark.run(Integer.parseInt(arguments[3]));
+                    if (isOwn) {
+                        benchmark.kill((nodes.leader().node() + 1) % ThreeMembers.SIZE);
+                    } else if (!arguments[5].isEmpty()) {
+                        benchmark.kill(addresses.indexOf(arguments[5]));
+                    }
+                }
             }
         } catch (Exception e) {
             System.err.println("bench/fleet has failed: " + e);
@@ -77,17 +89,7 @@ public final class FleetBenchmark {
         System.exit(code); // ends the clients
     }
 
-    private void run(int steps) throws Exception {
-        if (pids.isEmpty()) {
-            ResultPrinter.print(
-                    "CPU and memory are not measured, because the nodes do not all run on this"
-                            + " machine as this user",
-                    List.of());
-        }
-        if (steps == 0) {
-            rest();
-            return;
-        }
+    private void warmUp() throws Exception {
         measure(
                 "warm-up",
                 () -> {
@@ -98,6 +100,10 @@ public final class FleetBenchmark {
                         fleet.cluster().logIn(node);
                     }
                 });
+    }
+
+    private void run(int steps) throws Exception {
+        warmUp();
         measure("rolling deployment", () -> load.deploy(steps));
         measure("shared configuration", this::changeSharedConfig);
         TimeUnit.SECONDS.sleep(SETTLE_SECONDS);

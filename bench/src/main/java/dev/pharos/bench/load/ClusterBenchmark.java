@@ -1,6 +1,5 @@
 package dev.pharos.bench.load;
 
-import dev.pharos.bench.connection.EncodedRequests;
 import dev.pharos.bench.server.BenchmarkServers;
 import dev.pharos.bench.server.BenchmarkTarget;
 import dev.pharos.bench.server.EtcdMembers;
@@ -15,18 +14,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /**
  * Benchmark of three nodes on this machine, beside three members of etcd if that is given. Run by
  * {@code bench/cluster}.
  */
 public final class ClusterBenchmark {
-    private static final int CONFIGS = 10_000;
     private static final int IDLE_SECONDS = 15;
     private static final int PUSH_ROUNDS = 60;
     private static final int ROUNDS = 3;
-    private static final String CONTENT = "0123456789abcdef".repeat(63);
 
     private final EventLoopGroup loops;
     private final PharosNodes nodes;
@@ -38,17 +35,33 @@ public final class ClusterBenchmark {
         clusters.add(nodes);
     }
 
-    /** Arguments: {@code SCRIPT FOLDER QUICK KILLS ETCD}; the last one may be empty. */
+    /**
+     * Takes {@code SCRIPT FOLDER QUICK KILLS ETCD OTHER_SCRIPT SECTION}. The program of etcd and
+     * the script of another Pharos may be empty. The section is {@code all}, {@code restarts} or
+     * {@code large}.
+     */
     public static void main(String[] arguments) throws Exception {
         EventLoopGroup loops = new MultiThreadIoEventLoopGroup(2, NioIoHandler.newFactory());
+        try {
+            ResultPrinter.print("load average before: %s", List.of(ProcessStats.loadAverage()));
+            if (arguments[6].equals("all")) {
+                measureRunning(loops, arguments);
+            }
+            measureRestarts(loops, arguments);
+        } finally {
+            loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+        }
+    }
+
+    private static void measureRunning(EventLoopGroup loops, String[] arguments) throws Exception {
         Path folder = Path.of(arguments[1]);
         boolean isQuick = Boolean.parseBoolean(arguments[2]);
         ClusterBenchmark benchmark =
                 new ClusterBenchmark(loops, new PharosNodes(loops, arguments[0], folder));
         try (BenchmarkServers alone = new BenchmarkServers(loops, folder)) {
-            ResultPrinter.print("load average before: %s", List.of(ProcessStats.loadAverage()));
             if (!arguments[4].isEmpty()) {
-                benchmark.clusters.add(EtcdMembers.start(loops, arguments[4], folder));
+                benchmark.clusters.add(new EtcdMembers(loops, arguments[4], folder));
+                benchmark.clusters.getLast().startAll();
             }
             benchmark.measureStart();
             benchmark.measureIdle("after the start", isQuick ? 5 : 60);
@@ -59,11 +72,28 @@ public final class ClusterBenchmark {
             single.launch().end();
             benchmark.measurePushes();
             benchmark.measureIdle("after the load", isQuick ? 5 : 20);
-            benchmark.measureRestart();
             benchmark.measureFailover(Integer.parseInt(arguments[3]));
         } finally {
             benchmark.clusters.forEach(ThreeMembers::close);
-            loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+        }
+    }
+
+    private static void measureRestarts(EventLoopGroup loops, String[] arguments) throws Exception {
+        List<Function<Path, ThreeMembers>> products = new ArrayList<>();
+        products.add(folder -> new PharosNodes(loops, arguments[0], folder));
+        if (!arguments[5].isEmpty()) {
+            products.add(folder -> new PharosNodes("other", loops, arguments[5], folder));
+        }
+        if (!arguments[4].isEmpty()) {
+            products.add(folder -> new EtcdMembers(loops, arguments[4], folder));
+        }
+        var restarts = new RestartBenchmark(products, Path.of(arguments[1]));
+        if (arguments[6].equals("large")) {
+            restarts.measure(1_000_000, 1_000_000);
+        } else {
+            restarts.measure(100, 100);
+            restarts.measure(100_000, 100);
+            restarts.measure(100_000, 100_000);
         }
     }
 
@@ -143,23 +173,6 @@ public final class ClusterBenchmark {
                         latency.p99Millis(),
                         latency.arrived(),
                         latency.awaited()));
-    }
-
-    /** Measures the restart after all nodes with data are killed at once. */
-    private void measureRestart() throws Exception {
-        AtomicInteger left = new AtomicInteger(CONFIGS);
-        int done =
-                new ConcurrentWriters(loops, PharosNodes.httpPort(0), 64)
-                        .send(
-                                i -> EncodedRequests.httpPublish("c-" + i, i + CONTENT),
-                                () -> left.decrementAndGet() < 0);
-        nodes.killAll();
-        long begin = System.nanoTime();
-        nodes.startAll();
-        ResultPrinter.print(
-                "kill -9 of all three after these writes and %d more configurations: %.0f"
-                        + " ms to a publish at each",
-                List.of(done, millisSince(begin)));
     }
 
     /**

@@ -85,7 +85,7 @@ public final class RecoveryBenchmark {
             throw new IllegalStateException("the clients have not received their configurations");
         }
 
-        nodes.killAll();
+        nodes.close();
         for (int node = 0; node < PharosNodes.SIZE; node++) {
             Folders.emptied(nodes.dataFolder(node));
         }

@@ -3,6 +3,7 @@ package dev.pharos.bench.server;
 import dev.pharos.bench.connection.EtcdConnection;
 import dev.pharos.bench.connection.LoadConnection;
 import io.netty.channel.EventLoopGroup;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,28 +11,34 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Three members of etcd with its default settings. */
-public record EtcdMembers(EventLoopGroup loops, List<BenchmarkServers.Launch> members)
-        implements ThreeMembers {
+public final class EtcdMembers implements ThreeMembers {
     private static final int FIRST_PORT = 20_860;
     private static final int FIRST_PEER_PORT = 20_870;
 
-    /** Starts the members, and waits until each accepts a write. */
-    public static EtcdMembers start(EventLoopGroup loops, String program, Path folder)
-            throws Exception {
-        EtcdMembers etcd = new EtcdMembers(loops, new ArrayList<>());
-        for (int i = 0; i < SIZE; i++) {
-            etcd.members.add(
-                    BenchmarkServers.Launch.of(
-                            command(program, folder, i), folder.resolve("etcd" + i + ".log")));
+    private final EventLoopGroup loops;
+    private final String program;
+    private final Path folder;
+    private final List<BenchmarkServers.Launch> members = new ArrayList<>();
+
+    public EtcdMembers(EventLoopGroup loops, String program, Path folder) {
+        this.loops = loops;
+        this.program = program;
+        this.folder = folder;
+    }
+
+    @Override
+    public void startAll() throws IOException, InterruptedException {
+        for (int i = members.size(); i < SIZE; i++) {
+            members.add(
+                    BenchmarkServers.Launch.of(command(i), folder.resolve("etcd" + i + ".log")));
         }
         for (int i = 0; i < SIZE; i++) {
             int member = i;
-            etcd.members.get(i).millisUntil(() -> etcd.accepts(member));
+            members.get(i).millisUntil(() -> accepts(member));
         }
-        return etcd;
     }
 
-    private static ProcessBuilder command(String program, Path folder, int member) {
+    private ProcessBuilder command(int member) {
         String all =
                 IntStream.range(0, SIZE)
                         .mapToObj(i -> "etcd" + i + "=" + url(FIRST_PEER_PORT + i))
@@ -87,6 +94,8 @@ public record EtcdMembers(EventLoopGroup loops, List<BenchmarkServers.Launch> me
 
     @Override
     public void close() {
+        members.forEach(member -> member.process().destroyForcibly());
         members.forEach(BenchmarkServers.Launch::kill);
+        members.clear();
     }
 }

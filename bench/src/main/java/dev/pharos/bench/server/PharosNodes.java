@@ -29,6 +29,7 @@ public final class PharosNodes implements ThreeMembers {
     private static final Pattern PORT = Pattern.compile("\"ip\":\"[^\"]*:(\\d+)\"");
     private static final Pattern TERM = Pattern.compile("\"term\":(\\d+)");
 
+    private final String name;
     private final EventLoopGroup loops;
     private final String script;
     private final Path folder;
@@ -38,6 +39,12 @@ public final class PharosNodes implements ThreeMembers {
     public record Leader(int node, long term) {}
 
     public PharosNodes(EventLoopGroup loops, String script, Path folder) {
+        this("Pharos", loops, script, folder);
+    }
+
+    /** Creates nodes that have this name in the results. */
+    public PharosNodes(String name, EventLoopGroup loops, String script, Path folder) {
+        this.name = name;
         this.loops = loops;
         this.script = script;
         this.folder = folder;
@@ -64,7 +71,7 @@ public final class PharosNodes implements ThreeMembers {
         return Objects.requireNonNull(nodes.get(node), "a running node");
     }
 
-    /** Starts the nodes that do not run, and waits until each accepts a publish. */
+    @Override
     public void startAll() throws IOException, InterruptedException {
         launchAll();
         for (int i = 0; i < SIZE; i++) {
@@ -121,12 +128,6 @@ public final class PharosNodes implements ThreeMembers {
         nodes.remove(node);
     }
 
-    /** Kills all nodes at the same moment. */
-    public void killAll() {
-        nodes.values().forEach(node -> node.process().destroyForcibly());
-        List.copyOf(nodes.keySet()).forEach(this::kill);
-    }
-
     public double peakMegabytes() {
         return pids().stream().mapToDouble(ProcessStats::peakMegabytes).max().orElseThrow();
     }
@@ -171,7 +172,7 @@ public final class PharosNodes implements ThreeMembers {
 
     @Override
     public String name() {
-        return "Pharos";
+        return name;
     }
 
     @Override
@@ -196,6 +197,7 @@ public final class PharosNodes implements ThreeMembers {
 
     @Override
     public void close() {
-        killAll();
+        nodes.values().forEach(node -> node.process().destroyForcibly());
+        List.copyOf(nodes.keySet()).forEach(this::kill);
     }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.bench.server;
 
 import dev.pharos.bench.connection.LoadConnection;
+import java.io.IOException;
 import java.util.List;
 
 /** Cluster of three processes on this machine that stores values under keys. */
@@ -11,6 +12,9 @@ public interface ThreeMembers extends AutoCloseable {
 
     List<Long> pids();
 
+    /** Starts the members that do not run, and waits until each accepts a write. */
+    void startAll() throws IOException, InterruptedException;
+
     /** Connects to a member over gRPC. */
     LoadConnection connect(int member) throws Exception;
 
@@ -20,6 +24,7 @@ public interface ThreeMembers extends AutoCloseable {
     /** Returns text that the answer to a successful write contains. */
     String success();
 
+    /** Kills all members at the same moment. They can be started again. */
     @Override
     void close();
 }

@@ -125,7 +125,7 @@ public final class StormBenchmark {
 
     private void killAll() throws Exception {
         Stopwatch begin = new Stopwatch(nodes, connector, clients.size());
-        nodes.killAll();
+        nodes.close();
         nodes.startAll();
         PharosNodes.Leader elected = nodes.leader();
         measure("all three killed and started", elected.node(), begin);
