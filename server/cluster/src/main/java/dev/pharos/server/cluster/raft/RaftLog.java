@@ -342,6 +342,9 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             // the voters at that time, so read them now.
             noteMembers();
         }
+        electionTimeout.started(
+                member().orElseThrow().term(),
+                clusterParts.orElseThrow().transport()::hasHeardLeader);
         startSnapshots();
         monitor.orElseThrow().start(member().orElseThrow(), group());
     }

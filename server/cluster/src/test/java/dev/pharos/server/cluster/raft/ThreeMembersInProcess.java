@@ -142,7 +142,7 @@ public final class ThreeMembersInProcess implements AutoCloseable {
     }
 
     /** Starts a member with what it had, or lets it wait to be added. */
-    void start(int place) {
+    public void start(int place) {
         start(place, List.of());
         try {
             member(place).log.group().join();
@@ -202,7 +202,7 @@ public final class ThreeMembersInProcess implements AutoCloseable {
     }
 
     /** Ends a member so that the others see it vanish at once. */
-    void kill(int place) {
+    public void kill(int place) {
         hub.drop(ids.get(place));
         stop(place);
     }

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,6 +24,8 @@ import org.slf4j.LoggerFactory;
  *       messages during the pause.
  *   <li>A broken connection shortens the limit. It usually means that the other process has ended,
  *       so there is no point in waiting.
+ *   <li>The limit is also short after a start, until a leader sends its first message. After a
+ *       restart of all members, there is no leader to wait for.
  * </ul>
  *
  * <p>A short limit cannot remove a leader that a majority still reaches. An election needs a
@@ -32,8 +35,8 @@ import org.slf4j.LoggerFactory;
 public final class ElectionTimeout implements SilenceLimits, PeerNetwork.ReachabilityListener {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
-    /** The limit, and the interval of the checks, after the connection to the leader has broken. */
-    static final Duration BROKEN = Duration.ofMillis(40);
+    /** The limit, and the interval of the checks, while there is probably no leader. */
+    static final Duration SHORT = Duration.ofMillis(40);
 
     private final NodeRuntime runtime;
     private final LeaderTracker leaderTracker;
@@ -43,6 +46,11 @@ public final class ElectionTimeout implements SilenceLimits, PeerNetwork.Reachab
 
     /** The leader whose connection has just broken. */
     private final AtomicReference<@Nullable LeaderTerm> lost = new AtomicReference<>();
+
+    /** Is set for one election timeout after the start of this member. */
+    private volatile @Nullable Start start;
+
+    private record Start(long term, BooleanSupplier hasHeardLeader) {}
 
     /** The total length of this node's pauses, at one moment. */
     private record Sample(long awakeNanos, long pausedNanos) {}
@@ -62,12 +70,29 @@ public final class ElectionTimeout implements SilenceLimits, PeerNetwork.Reachab
         this.checkInterval = checkInterval;
     }
 
+    /** Shortens the limit for a member that has just started in this term. Blocks. */
+    public void started(long term, BooleanSupplier hasHeardLeader) {
+        start = new Start(term, hasHeardLeader);
+        updateInterval();
+        runtime.after(
+                settings.electionTimeout(),
+                runtime.tasks(),
+                () -> {
+                    start = null;
+                    updateInterval();
+                });
+    }
+
     @Override
     public Duration ofLeader(long term) {
         // A higher term means that an election has begun. The candidate gets the usual time.
         LeaderTerm broken = lost.get();
-        return broken != null && broken.term() >= term
-                ? BROKEN
+        Start begun = start;
+        return (broken != null && broken.term() >= term)
+                        || (begun != null
+                                && begun.term() >= term
+                                && !begun.hasHeardLeader().getAsBoolean())
+                ? SHORT
                 : settings.electionTimeout().plus(recentPause());
     }
 
@@ -128,6 +153,7 @@ public final class ElectionTimeout implements SilenceLimits, PeerNetwork.Reachab
 
     /** Is synchronized, so that an older interval cannot overwrite a newer interval. */
     private synchronized void updateInterval() {
-        checkInterval.accept(lost.get() == null ? settings.heartbeatInterval() : BROKEN);
+        checkInterval.accept(
+                lost.get() == null && start == null ? settings.heartbeatInterval() : SHORT);
     }
 }

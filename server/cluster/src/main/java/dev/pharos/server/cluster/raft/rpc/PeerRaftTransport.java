@@ -66,6 +66,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile @Nullable Served served;
     private volatile long heardMillis;
+    private volatile boolean hasHeardLeader;
     private volatile long sentMillis;
     private final AtomicLong leaderCommitted = new AtomicLong();
 
@@ -132,6 +133,17 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
 
     public SnapshotTransfers transfers() {
         return transfers;
+    }
+
+    /** Returns whether a leader has sent a message to this node since its start. */
+    public boolean hasHeardLeader() {
+        return hasHeardLeader;
+    }
+
+    private void noteLeaderMessage(long committedIndex) {
+        heardMillis = runtime.steadyMillis();
+        hasHeardLeader = true;
+        noteCommitted(committedIndex);
     }
 
     private void noteCommitted(long index) {
@@ -357,8 +369,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
         RaftServerService node = served.member;
         return switch (request) {
             case AppendEntriesRequest append -> {
-                heardMillis = runtime.steadyMillis();
-                noteCommitted(append.getCommittedIndex());
+                noteLeaderMessage(append.getCommittedIndex());
                 var done = closure(reply, AppendEntriesResponse.getDefaultInstance());
                 Message answer = node.handleAppendEntriesRequest(append, done);
                 yield answer instanceof AppendEntriesResponse response
@@ -374,8 +385,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
                     node.handleTimeoutNowRequest(
                             now, closure(reply, TimeoutNowResponse.getDefaultInstance()));
             case InstallSnapshotRequest install -> {
-                heardMillis = runtime.steadyMillis();
-                noteCommitted(install.getMeta().getLastIncludedIndex());
+                noteLeaderMessage(install.getMeta().getLastIncludedIndex());
                 var done = closure(reply, InstallSnapshotResponse.getDefaultInstance());
                 yield node.handleInstallSnapshot(install, done);
             }

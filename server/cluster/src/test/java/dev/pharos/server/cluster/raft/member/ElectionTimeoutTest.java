@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class ElectionTimeoutTest {
     private static final Duration USUAL = Duration.ofMillis(1_400);
+    private static final Duration LONG = Duration.ofSeconds(10);
     private static final NodeId LEADER = new NodeId("leader");
 
     @TempDir Path folder;
@@ -78,6 +80,65 @@ final class ElectionTimeoutTest {
     }
 
     @Test
+    void electsALeaderAtOnceAfterARestartOfAllMembers() throws Exception {
+        try (var group = new ThreeMembersInProcess(folder, NO_SNAPSHOTS, LONG)) {
+            group.addMembers();
+            answer(group.member(0).log().append(remove("before")));
+            List.of(1, 2, 0).forEach(group::kill);
+
+            List.of(0, 1, 2).forEach(group::start);
+
+            await().atMost(LONG.minusSeconds(1))
+                    .until(group.member(1)::leader, Optional::isPresent);
+            answer(group.member(1).log().append(remove("after")));
+            await().until(group.member(1).recordingState()::applied, seen -> seen.size() == 2);
+        }
+    }
+
+    @Test
+    void keepsAHealthyLeaderWhileMembersRestart() throws Exception {
+        try (var group = new ThreeMembersInProcess(folder, NO_SNAPSHOTS, LONG)) {
+            group.addMembers();
+            long term = group.member(0).term();
+
+            for (int restart = 0; restart < 6; restart++) {
+                int place = 1 + restart % 2;
+                group.kill(place);
+                group.start(place);
+                answer(group.member(place).log().append(remove("n" + restart)));
+            }
+
+            assertThat(group.leader()).isZero();
+            assertThat(group.member(0).term()).isEqualTo(term);
+        }
+    }
+
+    @Test
+    void waitsBrieflyAfterAStartUntilALeaderOrACandidateAppears() {
+        ManualRuntime time = new ManualRuntime();
+        ElectionTimeout timeout = ofFollower(time);
+        AtomicBoolean hasHeardLeader = new AtomicBoolean();
+
+        timeout.started(1, hasHeardLeader::get);
+
+        assertThat(timeout.ofLeader(1)).isEqualTo(ElectionTimeout.SHORT);
+        assertThat(timeout.ofLeader(2)).isEqualTo(USUAL);
+        hasHeardLeader.set(true);
+        assertThat(timeout.ofLeader(1)).isEqualTo(USUAL);
+    }
+
+    @Test
+    void stopsHurryingIfNoMajorityAnswersAfterAStart() {
+        ManualRuntime time = new ManualRuntime();
+        ElectionTimeout timeout = ofFollower(time);
+        timeout.started(1, () -> false);
+
+        time.pass(USUAL);
+
+        assertThat(timeout.ofLeader(1)).isEqualTo(USUAL);
+    }
+
+    @Test
     void doesNotCountItsOwnPauseAsSilence() {
         ManualRuntime time = new ManualRuntime();
         ElectionTimeout timeout = ofFollower(time);
@@ -97,7 +158,7 @@ final class ElectionTimeoutTest {
         ElectionTimeout timeout = ofFollower(time);
 
         timeout.changed(LEADER, false);
-        assertThat(timeout.ofLeader(1)).isEqualTo(ElectionTimeout.BROKEN);
+        assertThat(timeout.ofLeader(1)).isEqualTo(ElectionTimeout.SHORT);
         assertThat(timeout.ofLeader(2)).isEqualTo(USUAL);
 
         time.pass(USUAL);
