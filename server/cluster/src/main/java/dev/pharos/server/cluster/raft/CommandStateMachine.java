@@ -162,7 +162,7 @@ final class CommandStateMachine extends StateMachineAdapter {
         if (done != null) {
             done.run(Status.OK());
         }
-        log.snapshots.countEntry(index, bytes.remaining());
+        log.snapshots.countEntry(index, bytes.remaining(), batch.commands().size());
     }
 
     private void apply(List<Command<?>> commands, int first, int end, Optional<ProposalBatch> own) {

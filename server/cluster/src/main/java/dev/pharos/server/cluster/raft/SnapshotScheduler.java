@@ -49,6 +49,9 @@ final class SnapshotScheduler {
      */
     private static final int LOG_DIVISOR = 4;
 
+    /** A smaller command takes about as long to replay as a command of this size. */
+    private static final long COMMAND_BYTES_MIN = 1 << 10;
+
     private static final int POSTPONED_LOG_FACTOR = 4;
 
     private static final Fault NONE =
@@ -64,7 +67,7 @@ final class SnapshotScheduler {
     private final AtomicLong newEntries = new AtomicLong();
     private final AtomicBoolean underWay = new AtomicBoolean();
 
-    /** Whether automatic snapshots are paused after a failure. */
+    /** Whether automatic snapshots are paused after a failure or a start. */
     private final AtomicBoolean paused = new AtomicBoolean();
 
     private final AtomicReference<List<CompletableFuture<Void>>> requests =
@@ -98,8 +101,11 @@ final class SnapshotScheduler {
         if (snapshots.isEmpty()) {
             return;
         }
+        if (isDue()) {
+            // A snapshot would compete with the rest of the start, and with the returning clients.
+            pause();
+        }
         take = snapshot;
-        beginIfDue();
         runtime.after(policy.every(), runtime.tasks(), this::beginAtInterval);
     }
 
@@ -133,9 +139,9 @@ final class SnapshotScheduler {
     /**
      * Counts an entry that was passed to the state machine, and starts a snapshot if one is due.
      */
-    void countEntry(long index, long bytes) {
+    void countEntry(long index, long bytes, int commands) {
         lastIndex = index;
-        newBytes.addAndGet(bytes);
+        newBytes.addAndGet(Math.max(bytes, commands * COMMAND_BYTES_MIN));
         newEntries.incrementAndGet();
         beginIfDue();
     }
@@ -203,23 +209,23 @@ final class SnapshotScheduler {
         }
     }
 
+    private void beginIfDue() {
+        if (!paused.get() && isDue() && !isPostponed()) {
+            begin();
+        }
+    }
+
     /**
-     * Starts a snapshot if the Raft log has grown enough since the last snapshot, either in entries
-     * or in bytes.
+     * Returns whether the Raft log has grown enough since the last snapshot, either in entries or
+     * in bytes.
      *
      * <p>The threshold in bytes grows with the last snapshot. For example, after a snapshot of 1
      * GB, the threshold is at least 256 MB. This avoids rewriting a large state after every few
      * changes.
      */
-    private void beginIfDue() {
-        if (paused.get()) {
-            return;
-        }
+    private boolean isDue() {
         long bytes = Math.max(policy.bytes(), snapshotBytes / LOG_DIVISOR);
-        boolean isDue = newBytes.get() >= bytes || newEntries.get() >= policy.entries();
-        if (isDue && !isPostponed()) {
-            begin();
-        }
+        return newBytes.get() >= bytes || newEntries.get() >= policy.entries();
     }
 
     /**

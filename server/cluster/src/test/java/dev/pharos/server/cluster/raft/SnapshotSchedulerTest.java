@@ -30,23 +30,52 @@ final class SnapshotSchedulerTest {
 
     @Test
     void keepsTheLogUntilAFollowerHadTimeToFetchIt() {
-        scheduler.countEntry(1, 100);
+        scheduler.countEntry(1, 100, 0);
         time.pass(Duration.ofSeconds(10));
         transfer.complete(null);
         time.pass(Duration.ofSeconds(9));
-        scheduler.countEntry(2, 1);
+        scheduler.countEntry(2, 1, 0);
         assertThat(taken).isZero();
 
         time.pass(Duration.ofSeconds(1));
-        scheduler.countEntry(3, 1);
+        scheduler.countEntry(3, 1, 0);
         assertThat(taken).isOne();
     }
 
     @Test
-    void limitsTheLogThatItKeepsForAStuckFollower() {
-        scheduler.countEntry(1, 399);
+    void postponesASnapshotThatIsDueAtTheStart() {
+        SnapshotScheduler restarted = withThreshold(1_000);
+        restarted.countEntry(1, 1_000, 0);
+        restarted.start(_ -> taken++);
+        restarted.countEntry(2, 1, 0);
         assertThat(taken).isZero();
-        scheduler.countEntry(2, 1);
+
+        time.pass(Duration.ofSeconds(30));
+        assertThat(taken).isOne();
+    }
+
+    @Test
+    void countsManySmallCommandsLikeALargeLog() {
+        SnapshotScheduler running = withThreshold(100 << 10);
+        running.start(_ -> taken++);
+        running.countEntry(1, 990, 99);
+        assertThat(taken).isZero();
+
+        running.countEntry(2, 10, 1);
+        assertThat(taken).isOne();
+    }
+
+    private SnapshotScheduler withThreshold(long bytes) {
+        var policy = new RaftSettings.SnapshotPolicy(bytes, 1_000, Duration.ofHours(1));
+        return new SnapshotScheduler(
+                time, Optional.of(new RecordingState()), policy, Optional.empty());
+    }
+
+    @Test
+    void limitsTheLogThatItKeepsForAStuckFollower() {
+        scheduler.countEntry(1, 399, 0);
+        assertThat(taken).isZero();
+        scheduler.countEntry(2, 1, 0);
         assertThat(taken).isOne();
     }
 }
