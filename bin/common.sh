@@ -272,7 +272,7 @@ keep_cli_options() {
 
 # Prints the flags for the heap size, from the variables of Nacos' container image. Without a limit the
 # JVM may use a quarter of the memory of the machine or container, but at least the initial heap size,
-# which is therefore 256 MB, unless small_start_flag lowers it. With ulimit -v the heap is small,
+# which is therefore 256 MB, unless initial_heap_flag lowers it. With ulimit -v the heap is small,
 # because the JVM would otherwise leave no addresses for classes.
 memory_flags() {
     first=${JVM_XMS:-$(said_to_jvm | tr ' ' '\n' | sed -n 's/^-Xms//p' | tail -n 1)}
@@ -343,16 +343,28 @@ collector_flag() {
     fi
 }
 
-# Starts the heap at 64 MB if no size is set and the JVM's default maximum is at least 256 MB. With a
-# larger initial size, G1 grows the heap in one large step and fills it with garbage.
-small_start_flag() {
+# Prints the size of this node's newest snapshot in bytes, without its history files.
+snapshot_bytes() {
+    bytes=0
+    for state in "$DATA"/raft/snapshots/*/state; do
+        [ ! -r "$state" ] || bytes=$(wc -c <"$state")
+    done
+    say "$bytes"
+}
+
+# Sets the initial heap if no size is set and the JVM's default maximum is at least 256 MB. It is
+# 64 MB, because G1 would fill a larger heap with garbage. A snapshot adds room for its data.
+# Otherwise G1 would mark the whole heap again and again while the snapshot is loaded.
+initial_heap_flag() {
     [ -z "${JVM_XMS:-}${JVM_XMX:-}${JVM_XMN:-}" ] && [ "$(addresses)" = unlimited ] || return 0
     case "$(said_to_jvm) ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
         *-Xm[nsx]* | *RAM* | *NewSize* | *HeapSize* | *@* | *VMOptionsFile*) return ;;
     esac
     allowed=$("$JAVA_HOME/bin/java" -XX:-UsePerfData -XX:+PrintCommandLineFlags -version 2>/dev/null |
         sed -n 's/.*-XX:MaxHeapSize=\([0-9]*\).*/\1/p')
-    [ "${allowed:-0}" -lt $((256 * 1024 * 1024)) ] || say -XX:InitialHeapSize=64m
+    allowed=$((${allowed:-0} >> 20))
+    wanted=$((64 + 4 * ($(snapshot_bytes) >> 20)))
+    [ "$allowed" -lt 256 ] || say "-XX:InitialHeapSize=$((wanted < allowed ? wanted : allowed))m"
 }
 
 # Lets glibc return the memory that the compilers have freed, once a minute; other C libraries cannot.
@@ -477,7 +489,7 @@ run_node() {
     set -- "-XX:ErrorFile=${LOGS:-$DATA}/hs_err_pid%p.log" \
         "-XX:ReplayDataFile=${LOGS:-$DATA}/replay_pid%p.log" "$@"
     export _JAVA_SR_SIGNUM=40
-    run_java "$node_lib" node "$(memory_flags) $(small_start_flag) $(collector_flag) -XX:+ExitOnOutOfMemoryError
+    run_java "$node_lib" node "$(memory_flags) $(initial_heap_flag) $(collector_flag) -XX:+ExitOnOutOfMemoryError
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
         -XX:+UseCompactObjectHeaders $INLINING $(trim_flag) $(debug_flag) $(said_to_jvm)" "$@"
 }

@@ -2,9 +2,12 @@ package dev.pharos.testkit.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.server.folder.DataFolder;
+import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
 import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -199,6 +202,26 @@ final class StartupScriptTest {
                 .containsSubsequence("-XX:InitialHeapSize=256m", "-XX:InitialHeapSize=64m")
                 .contains("-XX:+UseG1GC")
                 .doesNotContain("-Xmx");
+    }
+
+    @Test
+    void startsWithRoomForItsSnapshot() throws Exception {
+        assertThat(start(Map.of(), "-m", "standalone").status()).isZero();
+        Path data = home.resolve("data");
+        URI node = URI.create(DataFolder.runningNodeUrl(data).orElseThrow());
+        try (Curl curl = new Curl("127.0.0.1:" + node.getPort())) {
+            for (String name : List.of("a", "b", "c")) {
+                String content = "x".repeat(1 << 20);
+                curl.ask(
+                        "POST", "/v1/cs/configs", "dataId", name, "group", "g", "content", content);
+            }
+            String token = DataFolder.operatorToken(data).orElseThrow();
+            curl.ask("POST", "/v1/core/ops/raft", "command", "doSnapshot", "accessToken", token);
+        }
+        distribution.script(Map.of(), "shutdown.sh", "--home", home.toString());
+
+        assertThat(start(Map.of(), "-m", "standalone").status()).isZero();
+        assertThat(commandLine()).contains("-XX:InitialHeapSize=76m");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli;
 
+import dev.pharos.core.access.User;
 import dev.pharos.server.api.grpc.SampleConnection;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.NodeClient;
@@ -42,39 +43,80 @@ final class CacheWarmup {
     private static final String INSTANCE = "/v1/ns/instance";
     private static final String LOOPBACK = "127.0.0.1";
 
+    /** The number of configurations that the recording node loads from its snapshot. */
+    private static final int STORED = 6_000;
+
+    /** The number of configurations that the recording node replays from its log. */
+    private static final int REPLAYED = 1_000;
+
     private final List<Integer> ports;
+    private final String token;
     private final AtomicInteger refused = new AtomicInteger();
 
     /**
      * Creates the load for a cluster on this machine. The node with the first HTTP port gets most
      * of the requests.
      */
-    CacheWarmup(List<Integer> ports) {
+    CacheWarmup(List<Integer> ports, String token) {
         this.ports = ports;
+        this.token = token;
     }
 
     /**
-     * Runs the load. The arguments are the HTTP ports of a cluster whose data may be overwritten.
-     * The first port belongs to the node that records its cache.
+     * Takes a step, the administrator's password, and the HTTP ports of a new cluster. The first
+     * port belongs to the node that records its cache. The step {@code fill} runs before that node
+     * restarts, and the step {@code load} runs afterwards.
      */
     public static void main(String[] arguments) throws IOException {
-        List<Integer> ports = Stream.of(arguments).map(Integer::valueOf).toList();
-        for (int leader : List.of(ports.getFirst(), ports.getLast())) {
-            NodeClient node = node(ports.getLast());
-            NodeClient.Response moved =
-                    node.post(
-                            "/v3/admin/core/cluster/leader", Map.of("to", LOOPBACK + ":" + leader));
-            if (!moved.isSuccess()) {
-                LOG.warn(
-                        "could not transfer the leadership to the node on port {}: {}",
-                        leader,
-                        moved.body());
-            }
-            int refused = new CacheWarmup(ports).run(ROUNDS);
-            if (refused > 0) {
-                LOG.warn("the cluster refused {} warm-up requests; this does no harm", refused);
+        boolean fills = arguments[0].equals("fill");
+        Map<String, String> login = Map.of("username", User.FIRST_ADMIN, "password", arguments[1]);
+        List<Integer> ports = Stream.of(arguments).skip(2).map(Integer::valueOf).toList();
+        NodeClient node = NodeClient.forAddress(LOOPBACK + ":" + ports.getFirst());
+        if (fills) {
+            node.requireSuccess(node.post("/v3/auth/user/admin", login));
+        }
+        String token = node.object(node.post("/v1/auth/login", login)).text("accessToken", "");
+        CacheWarmup warmup = new CacheWarmup(ports, token);
+        if (fills) {
+            warmup.fill();
+        } else {
+            for (int leader : List.of(ports.getFirst(), ports.getLast())) {
+                warmup.transferLeadership(leader);
+                warmup.run(ROUNDS);
             }
         }
+        if (warmup.refused.get() > 0) {
+            LOG.warn("the cluster refused {} warm-up requests; this does no harm", warmup.refused);
+        }
+    }
+
+    private void transferLeadership(int port) throws IOException {
+        Map<String, String> target = Map.of("to", LOOPBACK + ":" + port);
+        count(node(ports.getLast()).post("/v3/admin/core/cluster/leader", target).isSuccess());
+    }
+
+    /** Gives the first node a snapshot and a log, so that its recording includes a real restart. */
+    private void fill() throws IOException {
+        publishAll("stored-", STORED);
+        Map<String, String> snapshot = Map.of("command", "doSnapshot");
+        count(node(ports.getFirst()).post("/v3/admin/core/ops/raft", snapshot).isSuccess());
+        publishAll("replayed-", REPLAYED);
+    }
+
+    private void publishAll(String prefix, int count) throws IOException {
+        try (SampleConnection connection = connect(ports.getFirst())) {
+            Parallel.each(
+                    Thread::startVirtualThread,
+                    CLIENTS * CLIENTS,
+                    IntStream.range(0, count).boxed().toList(),
+                    number -> publish(connection, prefix + number, TEXT));
+        }
+    }
+
+    private SampleConnection connect(int port) {
+        var connection = new SampleConnection(port + GRPC_OFFSET, "warm-up", "");
+        connection.useToken(token);
+        return connection;
     }
 
     /**
@@ -90,11 +132,10 @@ final class CacheWarmup {
     private void runClient(int client, int rounds) throws IOException {
         int port = ports.get(client < ports.size() ? client : 0);
         for (int first = 0; first < rounds; first += CONNECTION_ROUNDS) {
-            try (SampleConnection connection =
-                    new SampleConnection(port + GRPC_OFFSET, "warm-up", "")) {
+            try (SampleConnection connection = connect(port)) {
                 for (int round = first; round < first + CONNECTION_ROUNDS; round++) {
                     String name = "exercise-" + (client + round) % NAMES;
-                    useNaming(connection, name, client);
+                    useNaming(connection, name, client, round % 2 == 0);
                     useConfigs(connection, name, round + TEXT);
                     if (round % 2 == 0) {
                         useHttp(port, name, round);
@@ -104,25 +145,36 @@ final class CacheWarmup {
         }
     }
 
-    private void useNaming(SampleConnection connection, String name, int client) {
+    private void useNaming(SampleConnection connection, String name, int client, boolean leaves) {
         String service =
                 ",'namespace':'public','groupName':'%s','serviceName':'%s'".formatted(GROUP, name);
         String instance =
-                ",'type':'registerInstance','instance':{'weight':1.0,'healthy':true"
+                ",'instance':{'weight':1.0,'healthy':true"
                         + ",'ephemeral':true,"
                         + "'clusterName':'DEFAULT','metadata':{'zone':'a'},"
                         + "'ip':'%s','port':%d}".formatted(LOOPBACK, 1 + client);
-        count(connection.ask("InstanceRequest", service + instance));
+        count(connection.ask("InstanceRequest", service + instance + ",'type':'registerInstance'"));
         count(connection.ask("SubscribeServiceRequest", service + ",'subscribe':true"));
         count(connection.ask("ServiceQueryRequest", service));
         count(connection.ask("HealthCheckRequest", ""));
+        if (leaves) {
+            String type = ",'type':'deregisterInstance'";
+            count(connection.ask("InstanceRequest", service + instance + type));
+        }
+    }
+
+    private static String config(String name) {
+        return "'dataId':'%s','group':'%s','tenant':''".formatted(name, GROUP);
+    }
+
+    private void publish(SampleConnection connection, String name, String content) {
+        String members = "," + config(name) + ",'content':'" + content + "'";
+        count(connection.ask("ConfigPublishRequest", members));
     }
 
     private void useConfigs(SampleConnection connection, String name, String content) {
-        String config = "'dataId':'%s','group':'%s','tenant':''".formatted(name, GROUP);
-        count(
-                connection.ask(
-                        "ConfigPublishRequest", "," + config + ",'content':'" + content + "'"));
+        String config = config(name);
+        publish(connection, name, content);
         count(connection.ask("ConfigQueryRequest", "," + config));
         count(
                 connection.ask(
@@ -158,8 +210,8 @@ final class CacheWarmup {
         }
     }
 
-    private static NodeClient node(int port) throws IOException {
-        return NodeClient.forAddress(LOOPBACK + ":" + port);
+    private NodeClient node(int port) throws IOException {
+        return NodeClient.forAddress(LOOPBACK + ":" + port).withToken(token);
     }
 
     private void count(boolean isSuccess) {

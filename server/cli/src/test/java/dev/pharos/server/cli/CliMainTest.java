@@ -138,7 +138,7 @@ final class CliMainTest {
     @Test
     void warmupSendsOnlyRequestsThatNodesAccept() throws Exception {
         int port = Integer.parseInt(server.substring(server.lastIndexOf(':') + 1));
-        assertThat(new CacheWarmup(List.of(port)).run(1)).as("refused requests").isZero();
+        assertThat(new CacheWarmup(List.of(port), "").run(1)).as("refused requests").isZero();
         assertThat(json("config", "get", "exercise-16").get("content")).startsWith("90123");
         assertThat(runAtServer("service", "list").out()).contains("exercise-2", "kept-exercise-0");
     }

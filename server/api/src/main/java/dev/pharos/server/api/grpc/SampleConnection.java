@@ -27,6 +27,7 @@ public final class SampleConnection implements AutoCloseable {
     private final GrpcClient client;
     private final String ip;
     private final Duration timeout;
+    private volatile Map<String, String> headers = Map.of();
 
     /**
      * Connects to a port on loopback, and waits until the server has accepted the set-up. If that
@@ -69,6 +70,11 @@ public final class SampleConnection implements AutoCloseable {
         setUp.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 
+    /** Sends this token of a login with each further request. */
+    public void useToken(String token) {
+        headers = Map.of("accessToken", token);
+    }
+
     /**
      * Sends a request, and returns whether it succeeded.
      *
@@ -98,7 +104,7 @@ public final class SampleConnection implements AutoCloseable {
     private Payload payload(String type, String members) {
         return new Payload(
                 type,
-                Map.of(),
+                headers,
                 ip,
                 ("{'headers':{}" + members + "}").replace('\'', '"').getBytes(UTF_8));
     }

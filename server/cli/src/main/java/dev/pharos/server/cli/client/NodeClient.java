@@ -195,7 +195,12 @@ public final class NodeClient {
     /** Logs in, and sends the token with every request. */
     public NodeClient loggedIn(String user, String password) throws IOException {
         Response response = post("/v1/auth/login", Map.of("username", user, "password", password));
-        token = object(response).text("accessToken", "");
+        return withToken(object(response).text("accessToken", ""));
+    }
+
+    /** Sends this token with every request. */
+    public NodeClient withToken(String other) {
+        token = other;
         return this;
     }
 
