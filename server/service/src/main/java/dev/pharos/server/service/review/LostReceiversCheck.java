@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * Finds the publications whose receivers have mostly disappeared. It only reports them, because
  * Pharos cannot know why an application has stopped.
  *
- * <p>A node asks the other nodes only after clients of a recent change have left it.
+ * <p>A node asks the other nodes only after clients of a recent change have left it soon.
  */
 public final class LostReceiversCheck {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -76,7 +76,7 @@ public final class LostReceiversCheck {
 
     private void run() {
         Map<ConfigKey, Integer> left =
-                effects.configs().stays().leftWithin(Receivers.SOON.plus(GRACE));
+                effects.configs().stays().leftWithin(Receivers.SOON.plus(GRACE), Receivers.SOON);
         Stream<ConfigKey> mostLeftFirst =
                 left.keySet().stream()
                         .sorted(

@@ -390,6 +390,21 @@ final class EffectTest {
         assertThat(fleet.questions).hasValue(0);
     }
 
+    /** Otherwise every deployment within 40 minutes of a change would make the nodes ask. */
+    @Test
+    void asksNothingIfNoReceiverHasLeftSoon() {
+        fleet.publish("new");
+        fleet.start(3, false).forEach(App::die);
+        fleet.pass(200);
+        List<App> receivers = fleet.start(3, false);
+        fleet.publish("newer");
+        fleet.pass(200);
+        receivers.forEach(App::die);
+        fleet.pass(200);
+
+        assertThat(fleet.questions).hasValue(0);
+    }
+
     @Test
     void forgetsTheOldestStaysWithoutBlamingAChange() {
         List<App> apps = fleet.start(2, false);

@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -170,21 +171,32 @@ public final class StayLog {
     }
 
     /**
-     * Counts the clients that have left this node within a time, for each followed configuration.
+     * Counts the clients that have left this node within {@code time}, after a stay of at most
+     * {@code lengthMax}. Leaves out a configuration whose clients at this node have all started
+     * with their content, because none of them has received a change.
      */
-    public Map<ConfigKey, Integer> leftWithin(Duration time) {
+    public Map<ConfigKey, Integer> leftWithin(Duration time, Duration lengthMax) {
         long nowMillis = nowMillis();
         long earliestMillis = nowMillis - time.toMillis();
         Map<ConfigKey, Integer> counts = new HashMap<>();
+        Set<ConfigKey> received = new HashSet<>();
         if (lastEndMillis >= earliestMillis) {
             for (Entry entry : copyAll().entries()) {
-                if (entry.visit.ended().filter(end -> end.atMillis() >= earliestMillis).isPresent()
-                        && stay(entry, nowMillis).hasLeft()) {
-                    counts.merge(entry.config.key, 1, Integer::sum);
+                if (entry.start != Stay.Start.STARTED) {
+                    received.add(entry.config.key);
+                }
+                if (entry.visit
+                        .ended()
+                        .filter(end -> end.atMillis() >= earliestMillis)
+                        .isPresent()) {
+                    Stay stay = stay(entry, nowMillis);
+                    if (stay.hasLeft() && stay.length().compareTo(lengthMax) <= 0) {
+                        counts.merge(entry.config.key, 1, Integer::sum);
+                    }
                 }
             }
         }
-        counts.keySet().removeIf(key -> !follows(key));
+        counts.keySet().removeIf(key -> !received.contains(key) || !follows(key));
         return counts;
     }
 
