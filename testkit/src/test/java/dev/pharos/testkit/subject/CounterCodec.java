@@ -2,6 +2,7 @@ package dev.pharos.testkit.subject;
 
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.cluster.codec.SubjectCodec;
 import java.util.SortedMap;
 
@@ -16,7 +17,7 @@ final class CounterCodec {
         codec.parts(
                 number,
                 SortedMap::entrySet,
-                Format.entry(Format.TEXT, Format.INT64),
+                Format.entry(Formats.TEXT, Formats.INT64),
                 (view, one) -> Counters.with(view, one.getKey(), one.getValue()));
         codec.commands().add(number, Counters.Add.class, CounterCodec::add);
         return codec;

@@ -38,13 +38,18 @@ public record ConfigContent(
 
     /** Creates content with {@code isReadable} set to true, and computes its memory size. */
     public ConfigContent(String text, String md5, String type, String encryptedKey) {
-        this(
-                text,
-                md5,
-                type,
-                encryptedKey,
-                MemorySize.NODE + MemorySize.of(text) + MemorySize.of(encryptedKey),
-                true);
+        this(text, md5, type, encryptedKey, bytes(MemorySize.of(text), encryptedKey), true);
+    }
+
+    /** Works like the constructor, and is faster because it gets the text's length in UTF-8. */
+    public static ConfigContent withLength(
+            String text, int utf8Bytes, String md5, String type, String encryptedKey) {
+        long bytes = bytes(MemorySize.of(text, utf8Bytes), encryptedKey);
+        return new ConfigContent(text, md5, type, encryptedKey, bytes, true);
+    }
+
+    private static long bytes(long ofText, String encryptedKey) {
+        return MemorySize.NODE + ofText + MemorySize.of(encryptedKey);
     }
 
     /**
@@ -91,13 +96,18 @@ public record ConfigContent(
      * in Nacos.
      */
     public static ConfigContent of(String text, String type, String encryptedKey) {
-        return new ConfigContent(
-                text, md5(text), TYPES.contains(type) ? type : DEFAULT_TYPE, encryptedKey);
+        byte[] utf8 = text.getBytes(UTF_8);
+        String known = TYPES.contains(type) ? type : DEFAULT_TYPE;
+        return withLength(text, utf8.length, md5(utf8), known, encryptedKey);
     }
 
     static String md5(String text) {
+        return md5(text.getBytes(UTF_8));
+    }
+
+    private static String md5(byte[] utf8) {
         try {
-            byte[] digest = MessageDigest.getInstance("MD5").digest(text.getBytes(UTF_8));
+            byte[] digest = MessageDigest.getInstance("MD5").digest(utf8);
             return HexFormat.of().formatHex(digest);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("this Java runtime does not provide MD5", e);

@@ -137,16 +137,27 @@ final class ConfigHistory {
         lastNumber = number;
         // The rows of a configuration follow one another, so the map is changed only once for each
         // configuration.
-        int at = all.size() - 1;
-        while (at >= 0) {
-            ConfigKey key = all.get(at).key();
-            HistoryRows ofKey = of(key);
-            while (at >= 0 && all.get(at).key().equals(key)) {
-                ofKey = add(ofKey, all.get(at--));
+        int end = all.size();
+        while (end > 0) {
+            ConfigKey key = all.get(end - 1).key();
+            int from = end - 1;
+            while (from > 0 && all.get(from - 1).key().equals(key)) {
+                from--;
             }
-            rows.put(key, ofKey);
+            List<HistoryRow> ofKey = all.subList(from, end);
+            rows.compute(
+                    key, (_, before) -> addAll(Objects.requireNonNullElse(before, none), ofKey));
+            end = from;
         }
         var _ = drain();
+    }
+
+    private HistoryRows addAll(HistoryRows before, List<HistoryRow> newestFirst) {
+        HistoryRows all = before;
+        for (int i = newestFirst.size() - 1; i >= 0; i--) {
+            all = add(all, newestFirst.get(i));
+        }
+        return all;
     }
 
     long lastNumber() {

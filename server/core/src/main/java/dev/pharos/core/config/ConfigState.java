@@ -48,7 +48,7 @@ public final class ConfigState {
     private final SizedMap<Namespace, NamespaceDefinition> namespaces =
             new SizedMap<>(total, (_, definition) -> definition.bytes());
     private final ConfigHistory configHistory = new ConfigHistory();
-    private final SequencedSet<ConfigKey> changed = new LinkedHashSet<>();
+    private SequencedSet<ConfigKey> changed = new LinkedHashSet<>();
     private SortedMap<Capacity.Scope, Capacity> capacities = Collections.emptySortedMap();
     private long revision;
     private long lastId;
@@ -200,7 +200,8 @@ public final class ConfigState {
      */
     public List<ConfigKey> drainChanged() {
         List<ConfigKey> keys = List.copyOf(changed);
-        changed.clear();
+        // After a restore, clear() would wipe a table with a slot for every key at each write.
+        changed = new LinkedHashSet<>();
         return keys;
     }
 

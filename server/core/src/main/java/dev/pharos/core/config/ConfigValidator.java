@@ -69,7 +69,8 @@ public record ConfigValidator(int contentMaxBytes, int messageMaxBytes) {
 
     /** Checks only the size of a configuration's text. A blank text passes this check. */
     public Optional<Fault> contentSize(String text) {
-        long bytes = MemorySize.utf8(text);
+        // A character has at most three bytes, so most texts need not be read.
+        long bytes = 3L * text.length() <= contentMaxBytes ? 0 : MemorySize.utf8(text);
         return bytes <= contentMaxBytes
                 ? message(text, "")
                 : Optional.of(

@@ -67,7 +67,7 @@ public record ConfigView(
     }
 
     /** Returns the memory that this view uses without its key, in bytes. */
-    long bytes() {
+    public long bytes() {
         long sum = formal.isPresent() ? formal.get().bytes() : 0;
         for (GrayRelease gray : grays) {
             sum += gray.bytes();

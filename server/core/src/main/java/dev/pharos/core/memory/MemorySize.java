@@ -27,6 +27,14 @@ public final class MemorySize {
     }
 
     /**
+     * Works like {@link #of(String)} for a text whose length in UTF-8 is known. An ASCII text is
+     * then not read at all.
+     */
+    public static long of(String text, int utf8Bytes) {
+        return utf8Bytes == text.length() ? TEXT + utf8Bytes : of(text);
+    }
+
+    /**
      * Returns the bitwise OR of all characters. The loop has no branch, so the JVM can process many
      * characters at once.
      */

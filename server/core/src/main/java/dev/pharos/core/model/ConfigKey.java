@@ -38,11 +38,13 @@ public record ConfigKey(Namespace namespace, String group, String dataId)
      */
     @Override
     public int compareTo(ConfigKey other) {
-        int order = namespace.compareTo(other.namespace);
-        if (order == 0) {
-            order = group.compareTo(other.group);
+        // Most keys share their namespace and group, and equals is fast for the same object.
+        if (!namespace.id().equals(other.namespace.id())) {
+            return namespace.compareTo(other.namespace);
         }
-        return order == 0 ? dataId.compareTo(other.dataId) : order;
+        return group.equals(other.group)
+                ? dataId.compareTo(other.dataId)
+                : group.compareTo(other.group);
     }
 
     @Override

@@ -56,7 +56,7 @@ public final class NacosRulesCheck {
     /** The result of the scan before. It covers a client that is between two long polls. */
     private Map<Namespace, Finding> previous = Map.of();
 
-    private long dueMillis = Long.MIN_VALUE;
+    private long dueMillis;
 
     private record Rule(String field, AllowedCharacters allowed, int lengthMax) {
         Optional<String> violation(String value) {
@@ -78,6 +78,8 @@ public final class NacosRulesCheck {
     }
 
     public FindingWatch start(Findings findings) {
+        // The first scan of a large store would compete with the clients that return after a start.
+        pauseFor(configs.count());
         return FindingWatch.start(runtime, findings, 1, this::check, () -> true);
     }
 
@@ -123,6 +125,10 @@ public final class NacosRulesCheck {
                     .ifPresent(text -> add(Resource.of(key), text));
             items++;
         }
+        pauseFor(items);
+    }
+
+    private void pauseFor(long items) {
         dueMillis =
                 runtime.steadyMillis() + Math.min(items * PAUSE_MILLIS_PER_ITEM, PAUSE_MAX_MILLIS);
     }

@@ -260,6 +260,11 @@ public final class ConfigStateMachine implements ConfigReplica {
         return ordered.subMap(new ConfigKey(namespace, "", ""), end).values();
     }
 
+    /** Returns the number of configurations. */
+    public int count() {
+        return views.size();
+    }
+
     /** Returns all configurations, ordered by namespace, group and data id. */
     public Collection<EncodedValue<ConfigView>> configs() {
         return ordered.values();
@@ -470,7 +475,9 @@ public final class ConfigStateMachine implements ConfigReplica {
     }
 
     private static boolean hasLargeContent(ConfigView view) {
-        return view.contents().stream().anyMatch(one -> one.bytes() > LARGE_BYTES);
+        // The first comparison is much cheaper, and decides nearly every case.
+        return view.bytes() > LARGE_BYTES
+                && view.contents().stream().anyMatch(one -> one.bytes() > LARGE_BYTES);
     }
 
     /** Returns the namespaces that contain configurations, even if nobody has created them. */

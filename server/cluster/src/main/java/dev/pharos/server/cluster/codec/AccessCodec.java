@@ -116,7 +116,7 @@ final class AccessCodec {
 
     private static RevokeRole revokeRole(Fields<RevokeRole> io, Author by, long at) {
         return new RevokeRole(
-                io.text(RevokeRole::role), io.optional(RevokeRole::user, Format.TEXT), by, at);
+                io.text(RevokeRole::role), io.optional(RevokeRole::user, Formats.TEXT), by, at);
     }
 
     private static GrantPermission grantPermission(Fields<GrantPermission> io, Author by, long at) {
@@ -142,7 +142,7 @@ final class AccessCodec {
         return new CreateToken(
                 io.text(CreateToken::name),
                 io.text(CreateToken::hash),
-                io.list(CreateToken::roles, Format.WORD),
+                io.list(CreateToken::roles, Formats.WORD),
                 io.int64(CreateToken::expiresMillis),
                 by,
                 at);
@@ -161,7 +161,7 @@ final class AccessCodec {
                 view.users(),
                 view.tokens(),
                 view.permissions(),
-                io.optional(AccessView::signingKey, Format.TEXT),
+                io.optional(AccessView::signingKey, Formats.TEXT),
                 io.flag(AccessView::isClaimed),
                 view.audit(),
                 io.int64(AccessView::lastEntry));
@@ -171,7 +171,7 @@ final class AccessCodec {
         return new User(
                 io.text(User::name),
                 io.text(User::passwordHash),
-                io.list(User::roles, Format.WORD));
+                io.list(User::roles, Formats.WORD));
     }
 
     private static Permission permission(Fields<Permission> io) {
@@ -193,7 +193,7 @@ final class AccessCodec {
         return new ApiToken(
                 io.text(ApiToken::name),
                 io.text(ApiToken::hash),
-                io.list(ApiToken::roles, Format.WORD),
+                io.list(ApiToken::roles, Formats.WORD),
                 io.field(ApiToken::created, ConfigFields.STAMP),
                 io.int64(ApiToken::expiresMillis),
                 io.field(ApiToken::lastUse, AccessCodec::use));

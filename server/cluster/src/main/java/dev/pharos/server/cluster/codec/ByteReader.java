@@ -68,6 +68,11 @@ public final class ByteReader {
         return next(Double.BYTES).getDouble();
     }
 
+    /** Returns the size in bytes of the text that follows, without reading that text. */
+    int nextSize() {
+        return next(Integer.BYTES).getInt(bytes.position());
+    }
+
     public String text() {
         int size = size("text");
         return new String(bytes.array(), pass(size), size, UTF_8);

@@ -166,10 +166,10 @@ final class ConfigCommandCodec {
 
     private static Capacity.Update update(Fields<Capacity.Update> io) {
         return new Capacity.Update(
-                io.optional(Capacity.Update::quota, Format.INT32),
-                io.optional(Capacity.Update::contentMax, Format.INT32),
-                io.optional(Capacity.Update::aggregatesMax, Format.INT32),
-                io.optional(Capacity.Update::aggregateMax, Format.INT32));
+                io.optional(Capacity.Update::quota, Formats.INT32),
+                io.optional(Capacity.Update::contentMax, Formats.INT32),
+                io.optional(Capacity.Update::aggregatesMax, Formats.INT32),
+                io.optional(Capacity.Update::aggregateMax, Formats.INT32));
     }
 
     private static ChangeSet changeSet(Fields<ChangeSet> io) {

@@ -19,7 +19,7 @@ import java.util.SortedMap;
 public final class ConfigFields {
     public static final Format<ConfigKey> KEY = Format.of(ConfigFields::key, ConfigFields::key);
     public static final Format<Namespace> NAMESPACE =
-            Format.WORD.convert(Namespace::ofId, Namespace::id);
+            Formats.WORD.convert(Namespace::ofId, Namespace::id);
     static final Format<ConfigContent> CONTENT =
             Format.of(ConfigFields::content, ConfigFields::content);
     static final Format<ConfigMetadata> METADATA =
@@ -48,7 +48,8 @@ public final class ConfigFields {
     }
 
     static ConfigContent content(ByteReader in) {
-        return new ConfigContent(in.text(), in.text(), in.word(), in.word());
+        int utf8Bytes = in.nextSize();
+        return ConfigContent.withLength(in.text(), utf8Bytes, in.text(), in.word(), in.word());
     }
 
     static void metadata(ByteWriter out, ConfigMetadata metadata) {
@@ -61,13 +62,15 @@ public final class ConfigFields {
     }
 
     static ConfigMetadata metadata(ByteReader in) {
-        return new ConfigMetadata(
-                in.optional(ByteReader::word),
-                in.optional(tags -> tags.each(ByteReader::word)),
-                in.optional(ByteReader::text),
-                in.optional(ByteReader::text),
-                in.optional(ByteReader::text),
-                in.optional(ByteReader::text));
+        var metadata =
+                new ConfigMetadata(
+                        in.optional(ByteReader::word),
+                        in.optional(tags -> tags.each(ByteReader::word)),
+                        in.optional(ByteReader::text),
+                        in.optional(ByteReader::text),
+                        in.optional(ByteReader::text),
+                        in.optional(ByteReader::text));
+        return metadata.equals(ConfigMetadata.NONE) ? ConfigMetadata.NONE : metadata;
     }
 
     static void author(ByteWriter out, Author author) {

@@ -49,6 +49,6 @@ final class EncryptionCodec {
 
     private static NodeKeys keys(Fields<NodeKeys> io) {
         return new NodeKeys(
-                io.field(NodeKeys::node, NamingFields.NODE), io.list(NodeKeys::keys, Format.TEXT));
+                io.field(NodeKeys::node, NamingFields.NODE), io.list(NodeKeys::keys, Formats.TEXT));
     }
 }

@@ -22,23 +22,23 @@ public sealed interface Fields<T> {
     void codes();
 
     default String text(Function<? super T, String> getter) {
-        return field(getter, Format.TEXT);
+        return field(getter, Formats.TEXT);
     }
 
     default String word(Function<? super T, String> getter) {
-        return field(getter, Format.WORD);
+        return field(getter, Formats.WORD);
     }
 
     default boolean flag(Function<? super T, Boolean> getter) {
-        return field(getter, Format.FLAG);
+        return field(getter, Formats.FLAG);
     }
 
     default int int32(Function<? super T, Integer> getter) {
-        return field(getter, Format.INT32);
+        return field(getter, Formats.INT32);
     }
 
     default long int64(Function<? super T, Long> getter) {
-        return field(getter, Format.INT64);
+        return field(getter, Formats.INT64);
     }
 
     default <E extends Enum<E>> E constant(Function<? super T, E> getter, Class<E> type) {

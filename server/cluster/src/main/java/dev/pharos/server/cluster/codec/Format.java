@@ -1,7 +1,6 @@
 package dev.pharos.server.cluster.codec;
 
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -23,17 +22,6 @@ import java.util.function.Function;
  * #of}.
  */
 public interface Format<T> {
-    Format<String> TEXT = of(ByteWriter::text, ByteReader::text);
-
-    /** A text that is likely to repeat. See {@link ByteReader#word}. */
-    Format<String> WORD = of(ByteWriter::text, ByteReader::word);
-
-    Format<Boolean> FLAG = of(ByteWriter::flag, ByteReader::flag);
-    Format<Integer> INT32 = of(ByteWriter::int32, ByteReader::int32);
-    Format<Long> INT64 = of(ByteWriter::int64, ByteReader::int64);
-    Format<Double> FLOAT64 = of(ByteWriter::float64, ByteReader::float64);
-    Format<Duration> MILLIS = INT64.convert(Duration::ofMillis, Duration::toMillis);
-
     /** Passes each field to {@code io} in the order of the bytes, and returns the value. */
     T fields(Fields<T> io);
 
@@ -92,7 +80,7 @@ public interface Format<T> {
     /** Like {@link #constant}, but reads a name from a newer release as {@code unknown}. */
     static <E extends Enum<E>> Format<E> constantOr(E unknown) {
         List<E> all = List.of(unknown.getDeclaringClass().getEnumConstants());
-        return TEXT.convert(
+        return Formats.TEXT.convert(
                 name ->
                         all.stream()
                                 .filter(one -> one.name().equals(name))

@@ -30,7 +30,7 @@ final class HoldCodec {
     private static Hold hold(Fields<Hold> io) {
         return new Hold(
                 io.field(Hold::key, ConfigFields.KEY),
-                Set.copyOf(io.list(hold -> List.copyOf(hold.md5s()), Format.TEXT)),
+                Set.copyOf(io.list(hold -> List.copyOf(hold.md5s()), Formats.TEXT)),
                 io.flag(Hold::isReleased));
     }
 }

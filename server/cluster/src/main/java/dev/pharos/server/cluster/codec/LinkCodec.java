@@ -48,10 +48,13 @@ final class LinkCodec {
             parts.add(ENTRY, LinkCodec::entry, entry);
             String name = entry.link().name();
             String password = entry.link().connection().password();
-            parts.add(PASSWORD, Format.entry(Format.TEXT, Format.TEXT), Map.entry(name, password));
+            parts.add(
+                    PASSWORD, Format.entry(Formats.TEXT, Formats.TEXT), Map.entry(name, password));
             for (Synced one : entry.synced().values()) {
                 parts.add(
-                        SYNCED, Format.entry(Format.TEXT, LinkCodec::synced), Map.entry(name, one));
+                        SYNCED,
+                        Format.entry(Formats.TEXT, LinkCodec::synced),
+                        Map.entry(name, one));
             }
         }
     }
@@ -87,7 +90,7 @@ final class LinkCodec {
     private static RecordSynced recordSynced(Fields<RecordSynced> io) {
         return new RecordSynced(
                 io.text(RecordSynced::name),
-                io.list(RecordSynced::addresses, Format.TEXT),
+                io.list(RecordSynced::addresses, Formats.TEXT),
                 io.int64(RecordSynced::revision),
                 io.list(RecordSynced::configs, LinkCodec::synced));
     }
@@ -105,7 +108,7 @@ final class LinkCodec {
 
     private static Link.Connection connection(Fields<Link.Connection> io) {
         return new Link.Connection(
-                io.list(Link.Connection::addresses, Format.TEXT),
+                io.list(Link.Connection::addresses, Formats.TEXT),
                 io.text(Link.Connection::user),
                 "", // The password is stored separately.
                 io.text(Link.Connection::trust),
@@ -117,7 +120,7 @@ final class LinkCodec {
     private static Link.Scope scope(Fields<Link.Scope> io) {
         return new Link.Scope(
                 io.list(Link.Scope::namespaces, ConfigFields.NAMESPACE),
-                io.list(Link.Scope::services, Format.TEXT));
+                io.list(Link.Scope::services, Formats.TEXT));
     }
 
     private static Link.Instances instances(Fields<Link.Instances> io) {

@@ -14,7 +14,7 @@ public final class NamingFields {
             Format.of(NamingFields::address, NamingFields::address);
     static final Format<Instance> INSTANCE =
             Format.of(NamingFields::instance, NamingFields::instance);
-    public static final Format<NodeId> NODE = Format.TEXT.convert(NodeId::new, NodeId::value);
+    public static final Format<NodeId> NODE = Formats.TEXT.convert(NodeId::new, NodeId::value);
     public static final Format<NodeAddress> NODE_ADDRESS =
             io -> new NodeAddress(io.text(NodeAddress::host), io.int32(NodeAddress::port));
 

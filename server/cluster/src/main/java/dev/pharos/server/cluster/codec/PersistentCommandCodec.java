@@ -112,8 +112,8 @@ final class PersistentCommandCodec {
         return new AdjustOverride(
                 service(io),
                 io.field(AdjustOverride::target, NamingFields.ADDRESS),
-                io.optional(AdjustOverride::enabled, Format.FLAG),
-                io.optional(AdjustOverride::weight, Format.FLOAT64),
+                io.optional(AdjustOverride::enabled, Formats.FLAG),
+                io.optional(AdjustOverride::weight, Formats.FLOAT64),
                 io.optional(AdjustOverride::metadata, TEXTS));
     }
 
@@ -128,7 +128,7 @@ final class PersistentCommandCodec {
         return new DropMetadata(
                 service(io),
                 io.list(DropMetadata::targets, NamingFields.ADDRESS),
-                io.list(DropMetadata::keys, Format.TEXT));
+                io.list(DropMetadata::keys, Formats.TEXT));
     }
 
     private static MarkHealth markHealth(Fields<MarkHealth> io) {
@@ -158,8 +158,8 @@ final class PersistentCommandCodec {
 
     private static InstanceOverride override(Fields<InstanceOverride> io) {
         return new InstanceOverride(
-                io.optional(InstanceOverride::enabled, Format.FLAG),
-                io.optional(InstanceOverride::weight, Format.FLOAT64),
+                io.optional(InstanceOverride::enabled, Formats.FLAG),
+                io.optional(InstanceOverride::weight, Formats.FLOAT64),
                 io.field(InstanceOverride::metadata, TEXTS));
     }
 
@@ -178,14 +178,14 @@ final class PersistentCommandCodec {
         return new ServiceDefinition(
                 io.field(
                         ServiceDefinition::protectThreshold,
-                        Format.FLOAT64.convert(Double::floatValue, Float::doubleValue)),
+                        Formats.FLOAT64.convert(Double::floatValue, Float::doubleValue)),
                 io.field(ServiceDefinition::metadata, TEXTS),
                 new Selector(
                         io.text(one -> one.selector().type()),
                         io.text(one -> one.selector().expression())),
                 io.field(
                         ServiceDefinition::clusters,
-                        Format.map(Format.TEXT, PersistentCommandCodec::cluster)));
+                        Format.map(Formats.TEXT, PersistentCommandCodec::cluster)));
     }
 
     private static InstanceCluster cluster(Fields<InstanceCluster> io) {

@@ -132,7 +132,7 @@ final class ReviewCodec {
     private static EndPublication endPublication(Fields<EndPublication> io) {
         return new EndPublication(
                 io.int64(EndPublication::number),
-                io.optional(EndPublication::failure, Format.TEXT),
+                io.optional(EndPublication::failure, Formats.TEXT),
                 by(io));
     }
 
@@ -214,6 +214,6 @@ final class ReviewCodec {
         return new Protection(
                 io.field(Protection::namespace, ConfigFields.NAMESPACE),
                 io.word(Protection::color),
-                io.list(Protection::exemptRoles, Format.WORD));
+                io.list(Protection::exemptRoles, Formats.WORD));
     }
 }

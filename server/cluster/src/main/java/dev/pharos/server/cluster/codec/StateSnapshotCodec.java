@@ -104,11 +104,11 @@ public final class StateSnapshotCodec {
         }
         parts.addAll(
                 SETTING,
-                Format.entry(PersistentCommandCodec.SETTING, Format.TEXT),
+                Format.entry(PersistentCommandCodec.SETTING, Formats.TEXT),
                 naming.settings().set().entrySet());
         subjects.codecs().forEach(codec -> write(snapshot, codec, parts));
         if (snapshot.level() > FeatureLevel.ACCOUNTS.number()) {
-            parts.add(LEVEL, Format.INT32, snapshot.level());
+            parts.add(LEVEL, Formats.INT32, snapshot.level());
         }
     }
 

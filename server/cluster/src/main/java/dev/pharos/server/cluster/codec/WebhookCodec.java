@@ -78,7 +78,7 @@ final class WebhookCodec {
         return new RecordAttempt(
                 io.text(RecordAttempt::name),
                 io.int64(RecordAttempt::upTo),
-                io.optional(RecordAttempt::failure, Format.TEXT),
+                io.optional(RecordAttempt::failure, Formats.TEXT),
                 io.int64(RecordAttempt::atMillis));
     }
 
@@ -102,11 +102,12 @@ final class WebhookCodec {
         return new Queued(
                 io.int64(Queued::number),
                 io.field(Queued::event, WebhookCodec::event),
-                io.list(Queued::recipients, Format.WORD));
+                io.list(Queued::recipients, Formats.WORD));
     }
 
     private static Condition condition(Fields<Condition> io) {
-        return new Condition(io.text(Condition::topic), io.list(Condition::observers, Format.WORD));
+        return new Condition(
+                io.text(Condition::topic), io.list(Condition::observers, Formats.WORD));
     }
 
     private static Webhook webhook(Fields<Webhook> io) {
@@ -125,7 +126,7 @@ final class WebhookCodec {
                 io.int64(HistoryCursor::number),
                 io.text(HistoryCursor::key),
                 io.int64(HistoryCursor::atMillis),
-                io.list(HistoryCursor::gaps, Format.INT64),
+                io.list(HistoryCursor::gaps, Formats.INT64),
                 io.int64(HistoryCursor::startMillis));
     }
 

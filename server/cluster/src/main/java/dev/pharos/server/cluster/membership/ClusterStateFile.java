@@ -5,6 +5,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.spi.NodeAddress;
@@ -164,7 +165,7 @@ public final class ClusterStateFile {
     private static Content fields(Fields<Content> io) {
         return new Content(
                 io.constant(Content::stage, Stage.class),
-                io.optional(Content::cluster, Format.TEXT),
+                io.optional(Content::cluster, Formats.TEXT),
                 io.field(Content::known, Format.map(NamingFields.NODE, NamingFields.NODE_ADDRESS)));
     }
 }

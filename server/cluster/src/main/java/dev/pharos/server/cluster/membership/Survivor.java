@@ -5,6 +5,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.cluster.membership.ConsensusGroup.LogEnd;
 import dev.pharos.server.cluster.report.ClusterObservation;
@@ -34,7 +35,7 @@ record Survivor(
         Optional<Objection> objection) {
     static final Format<Survivor> FORMAT = Survivor::fields;
     private static final Format<Phrase> PHRASE =
-            Format.TEXT.convert(Phrase::decode, Phrase::encode);
+            Formats.TEXT.convert(Phrase::decode, Phrase::encode);
 
     /** A reason against a recovery, and the better way. */
     record Objection(Phrase cause, Phrase remedy) {
@@ -150,7 +151,7 @@ record Survivor(
                 io.field(Survivor::id, NamingFields.NODE),
                 io.field(Survivor::end, end),
                 io.list(Survivor::voters, NamingFields.NODE),
-                io.field(Survivor::lost, Format.map(NamingFields.NODE, Format.TEXT)),
+                io.field(Survivor::lost, Format.map(NamingFields.NODE, Formats.TEXT)),
                 io.int64(Survivor::lostApplied),
                 io.optional(Survivor::objection, objection));
     }

@@ -7,6 +7,7 @@ import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.ConfigFields;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.client.ClientDirectory.ClientInterests;
@@ -55,7 +56,7 @@ record ClientQuery<Q, A>(
                     ClientDirectory::listeners);
 
     static final ClientQuery<String, Map<ConfigKey, String>> LISTENED =
-            new ClientQuery<>(3, Format.TEXT, MD5S, ClientDirectory::listenedFrom);
+            new ClientQuery<>(3, Formats.TEXT, MD5S, ClientDirectory::listenedFrom);
 
     /** Asks for the load of a node. */
     static final ClientQuery<String, List<NodeLoad>> LOADS =
@@ -69,8 +70,8 @@ record ClientQuery<Q, A>(
     static final ClientQuery<String, List<String>> ADDRESSES =
             new ClientQuery<>(
                     7,
-                    Format.TEXT,
-                    Format.list(Format.TEXT),
+                    Formats.TEXT,
+                    Format.list(Formats.TEXT),
                     (clients, search) -> clients.programs(search).thenApply(ClientQuery::ips));
 
     /**
@@ -79,20 +80,20 @@ record ClientQuery<Q, A>(
      */
     static final ClientQuery<String, List<Program>> PROGRAMS =
             new ClientQuery<>(
-                    14, Format.TEXT, Format.list(ClientQuery::program), ClientDirectory::programs);
+                    14, Formats.TEXT, Format.list(ClientQuery::program), ClientDirectory::programs);
 
     /** Release 0.1 does not support this query. */
     static final ClientQuery<String, List<Program>> PROGRAMS_OF_0_3 =
             new ClientQuery<>(
                     10,
-                    Format.TEXT,
+                    Formats.TEXT,
                     Format.list(io -> new Program(io.text(Program::ip), io.text(Program::app))),
                     ClientDirectory::programs);
 
     static final ClientQuery<List<String>, List<ClientInterests>> INTERESTS =
             new ClientQuery<>(
                     8,
-                    Format.list(Format.TEXT),
+                    Format.list(Formats.TEXT),
                     Format.list(ClientQuery::interests),
                     (clients, ips) -> clients.interests(ips).thenApply(Survey::found));
 
@@ -112,7 +113,7 @@ record ClientQuery<Q, A>(
             new ClientQuery<>(
                     9,
                     Format.list(ClientQuery::relocation),
-                    Format.INT32,
+                    Formats.INT32,
                     ClientDirectory::relocate);
 
     /**
@@ -153,7 +154,7 @@ record ClientQuery<Q, A>(
     private static <T> ClientQuery<String, List<T>> withoutQuestion(
             int number, Format<T> item, Function<ClientDirectory, CompletionStage<List<T>>> run) {
         return new ClientQuery<>(
-                number, Format.TEXT, Format.list(item), (clients, _) -> run.apply(clients));
+                number, Formats.TEXT, Format.list(item), (clients, _) -> run.apply(clients));
     }
 
     PeerQuery.Handler<Q, A> answeredBy(ClientDirectory here) {
@@ -226,8 +227,8 @@ record ClientQuery<Q, A>(
                 io.field(NodeLoad::node, NamingFields.NODE_ADDRESS),
                 io.int32(NodeLoad::connections),
                 io.int32(NodeLoad::clients),
-                io.field(NodeLoad::load, Format.FLOAT64),
-                io.field(NodeLoad::cpu, Format.FLOAT64));
+                io.field(NodeLoad::load, Formats.FLOAT64),
+                io.field(NodeLoad::cpu, Formats.FLOAT64));
     }
 
     private static PushReport pushes(Fields<PushReport> io) {
@@ -239,7 +240,7 @@ record ClientQuery<Q, A>(
     private static PushSample sample(Fields<PushSample> io) {
         return new PushSample(
                 io.int64(PushSample::atMillis),
-                io.field(PushSample::perSecond, Format.FLOAT64),
+                io.field(PushSample::perSecond, Formats.FLOAT64),
                 io.int64(PushSample::missing));
     }
 
@@ -247,7 +248,7 @@ record ClientQuery<Q, A>(
         return new NodeResources(
                 io.field(NodeResources::node, NamingFields.NODE_ADDRESS),
                 io.text(NodeResources::version),
-                io.field(NodeResources::uptime, Format.MILLIS),
+                io.field(NodeResources::uptime, Formats.MILLIS),
                 io.field(NodeResources::memory, ClientQuery::usage),
                 io.field(NodeResources::disk, ClientQuery::usage));
     }

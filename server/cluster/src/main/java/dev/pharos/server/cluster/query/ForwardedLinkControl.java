@@ -5,6 +5,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.link.LinkControl;
 import dev.pharos.server.spi.link.LinkProblem;
@@ -36,7 +37,7 @@ public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements Li
             new PeerQuery<>(
                     PeerNetwork.Topic.LINK_CONTROL,
                     1,
-                    Format.entry(Format.TEXT, Format.FLAG),
+                    Format.entry(Formats.TEXT, Formats.FLAG),
                     ForwardedLinkControl::linkStatus);
 
     /** Asks a link to overwrite some configurations. */
@@ -44,8 +45,8 @@ public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements Li
             new PeerQuery<>(
                     PeerNetwork.Topic.LINK_CONTROL,
                     2,
-                    Format.entry(Format.TEXT, Format.list(Format.TEXT)),
-                    Format.list(Format.TEXT));
+                    Format.entry(Formats.TEXT, Format.list(Formats.TEXT)),
+                    Format.list(Formats.TEXT));
 
     /** Answers the requests of other nodes with the links that run on this node. */
     public static void serve(PeerNetwork peers, LinkControl here) {
@@ -136,7 +137,7 @@ public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements Li
     }
 
     private static Names names(Fields<Names> io) {
-        return new Names(io.int32(Names::count), io.list(Names::first, Format.TEXT));
+        return new Names(io.int32(Names::count), io.list(Names::first, Formats.TEXT));
     }
 
     private static Clients clients(Fields<Clients> io) {

@@ -4,6 +4,7 @@ import dev.pharos.core.naming.HealthCheckState;
 import dev.pharos.core.naming.UnconfirmedInstance;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.cluster.codec.Variants;
 import dev.pharos.server.spi.Caller;
@@ -48,7 +49,7 @@ final class InstanceRecordFields {
     static Contact contact(Fields<Contact> io, long shiftMillis) {
         return new Contact(
                 io.field(Contact::address, NamingFields.ADDRESS),
-                io.optional(Contact::atMillis, Format.INT64).map(at -> at + shiftMillis),
+                io.optional(Contact::atMillis, Formats.INT64).map(at -> at + shiftMillis),
                 io.optional(Contact::check, InstanceRecordFields::outcome));
     }
 
@@ -59,7 +60,7 @@ final class InstanceRecordFields {
         all.add(
                 3,
                 ConnectionEnded.class,
-                Format.TEXT.convert(ConnectionEnded::new, ConnectionEnded::connection));
+                Formats.TEXT.convert(ConnectionEnded::new, ConnectionEnded::connection));
         all.add(
                 4,
                 NodeOutOfReach.class,

@@ -5,6 +5,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ConfigFields;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.spi.client.NodeCaches;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.time.Duration;
@@ -32,7 +33,7 @@ public record PeerCaches(PeerNetwork network, NodeId node) implements NodeCaches
                     PeerNetwork.Topic.CLIENT_CACHES,
                     2,
                     io -> new Wanted(io.field(Wanted::key, ConfigFields.KEY), io.text(Wanted::md5)),
-                    io -> io.optional(content -> content, Format.TEXT));
+                    io -> io.optional(content -> content, Formats.TEXT));
 
     /** Starts to answer the queries of other nodes, and returns the way to their caches. */
     public static Function<NodeId, NodeCaches> open(PeerNetwork network, NodeCaches here) {

@@ -5,6 +5,7 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.cluster.query.PeerQuery.Handler;
 import dev.pharos.server.spi.NodeRuntime;
@@ -116,7 +117,7 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerNetwork network, Node
     }
 
     private static PeerQuery<String, List<Removal>> removals(int number, NodeRuntime clock) {
-        return query(number, Format.TEXT, clock, InstanceRecordFields::removal);
+        return query(number, Formats.TEXT, clock, InstanceRecordFields::removal);
     }
 
     /** Sends a query. If the other node does not know that query, sends the older query. */

@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.query;
 
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.spi.cluster.LockFacts;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.time.Duration;
@@ -16,7 +17,7 @@ public final class PeerLocks {
             new PeerQuery<>(
                     PeerNetwork.Topic.LOCKS,
                     1,
-                    Format.list(Format.INT64),
+                    Format.list(Formats.INT64),
                     Format.list(PeerLocks::facts));
 
     private PeerLocks() {}

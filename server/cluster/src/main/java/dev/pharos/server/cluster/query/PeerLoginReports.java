@@ -5,6 +5,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.cluster.query.PeerQuery.Handler;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.login.LoginReport;
@@ -21,7 +22,7 @@ public final class PeerLoginReports {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final PeerQuery<Boolean, LoginReport> REPORT =
             new PeerQuery<>(
-                    PeerNetwork.Topic.LOGIN_REPORT, 1, Format.FLAG, PeerLoginReports::report);
+                    PeerNetwork.Topic.LOGIN_REPORT, 1, Formats.FLAG, PeerLoginReports::report);
 
     private static final Format<Phrase> FAILURE =
             Format.of(ByteWriter::english, in -> in.untilCode(ForeignText.of(in.text())));

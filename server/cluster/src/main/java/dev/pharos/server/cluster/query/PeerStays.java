@@ -2,7 +2,7 @@ package dev.pharos.server.cluster.query;
 
 import dev.pharos.server.cluster.codec.ConfigFields;
 import dev.pharos.server.cluster.codec.Fields;
-import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.cluster.query.PeerQuery.Handler;
 import dev.pharos.server.spi.client.Stay;
 import dev.pharos.server.spi.cluster.PeerNetwork;
@@ -34,7 +34,7 @@ public final class PeerStays {
     private static Stay.Filter filter(Fields<Stay.Filter> io) {
         return new Stay.Filter(
                 io.list(Stay.Filter::keys, ConfigFields.KEY),
-                io.list(Stay.Filter::ips, Format.TEXT));
+                io.list(Stay.Filter::ips, Formats.TEXT));
     }
 
     private static Stay.Report report(Fields<Stay.Report> io) {
@@ -43,7 +43,7 @@ public final class PeerStays {
                 io.int64(Stay.Report::sinceMillis),
                 io.int64(Stay.Report::graySinceMillis),
                 io.list(Stay.Report::stays, PeerStays::stay),
-                io.list(Stay.Report::workingRoutes, Format.TEXT));
+                io.list(Stay.Report::workingRoutes, Formats.TEXT));
     }
 
     private static Stay stay(Fields<Stay> io) {

@@ -2,7 +2,7 @@ package dev.pharos.server.cluster.query;
 
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.cluster.ClusterView;
@@ -29,7 +29,7 @@ public final class PeerStoreBeginning implements AutoCloseable {
      * never wins.
      */
     private static final PeerQuery<String, Long> BEGINNING =
-            new PeerQuery<>(PeerNetwork.Topic.STORE_BEGINNING, 1, Format.TEXT, Format.INT64);
+            new PeerQuery<>(PeerNetwork.Topic.STORE_BEGINNING, 1, Formats.TEXT, Formats.INT64);
 
     private static final long ESTABLISHED = 0;
     private static final long NO_ANSWER = Long.MAX_VALUE;

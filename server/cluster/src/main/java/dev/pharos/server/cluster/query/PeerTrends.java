@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.query;
 
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.cluster.query.PeerQuery.Handler;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.TrendSample;
@@ -18,7 +19,7 @@ public final class PeerTrends {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final PeerQuery<Long, List<TrendSample>> SAMPLES =
             new PeerQuery<>(
-                    PeerNetwork.Topic.TRENDS, 1, Format.INT64, Format.list(PeerTrends::sample));
+                    PeerNetwork.Topic.TRENDS, 1, Formats.INT64, Format.list(PeerTrends::sample));
 
     private PeerTrends() {}
 

@@ -12,7 +12,7 @@ import dev.pharos.core.replication.VersionVector;
 import dev.pharos.core.replication.WriteId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
-import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.cluster.codec.StringPool;
 import dev.pharos.server.cluster.codec.SubjectCodec;
@@ -48,7 +48,7 @@ record EphemeralSnapshotFile(Path file) {
     }
 
     private static void write(EphemeralSnapshot snapshot, SubjectCodec.Parts parts) {
-        parts.add(TIME, Format.INT64, snapshot.refMillis());
+        parts.add(TIME, Formats.INT64, snapshot.refMillis());
         parts.add(VERSIONS, ReplicationFields.VERSIONS, snapshot.state().versions());
         parts.addAll(ENTRY, ReplicationFields.ENTRY, snapshot.state().entries());
     }

@@ -18,6 +18,7 @@ import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.cluster.codec.NamingFields;
 import java.util.List;
 
@@ -151,6 +152,6 @@ final class ReplicationFields {
         return new SeenRange(
                 io.field(SeenRange::incarnation, INCARNATION),
                 io.int64(SeenRange::upTo),
-                io.list(SeenRange::beyond, Format.INT64));
+                io.list(SeenRange::beyond, Formats.INT64));
     }
 }

@@ -16,6 +16,7 @@ import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.cluster.codec.NamingFields;
 import java.util.ArrayList;
 import java.util.List;
@@ -233,7 +234,7 @@ final class ReplicationMessages {
     private static Piece piece(Fields<Piece> io) {
         return new Piece(
                 io.int64(Piece::copy),
-                io.optional(Piece::next, Format.INT32),
+                io.optional(Piece::next, Formats.INT32),
                 io.field(Piece::versions, ReplicationFields.VERSIONS),
                 io.list(Piece::entries, ReplicationFields.ENTRY),
                 io.list(

@@ -9,6 +9,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.cluster.replication.ReplicationMessages.Kind;
 import dev.pharos.server.spi.NodeRuntime;
@@ -42,7 +43,7 @@ final class RollCalls {
                             io.list(
                                     call -> first(call.services(), SERVICES_MAX),
                                     NamingFields.SERVICE),
-                            io.list(call -> first(call.paths(), PATHS_MAX), Format.TEXT));
+                            io.list(call -> first(call.paths(), PATHS_MAX), Formats.TEXT));
 
     private final NodeRuntime runtime;
     private final EphemeralReplica state;

@@ -5,6 +5,7 @@ import dev.pharos.core.model.Resource;
 import dev.pharos.server.cluster.codec.ConfigFields;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.spi.finding.Findings.Restriction;
@@ -15,10 +16,10 @@ import java.util.Optional;
 /** Binary format of the findings that a node shares in its {@link NodeReport}. */
 final class FindingFields {
     private static final Format<Phrase> PHRASE =
-            Format.TEXT.convert(Phrase::decode, Phrase::encode);
+            Formats.TEXT.convert(Phrase::decode, Phrase::encode);
     static final Format<Finding> FINDING = FindingFields::finding;
     private static final Format<Instant> TIME =
-            Format.INT64.convert(Instant::ofEpochMilli, Instant::toEpochMilli);
+            Formats.INT64.convert(Instant::ofEpochMilli, Instant::toEpochMilli);
 
     private FindingFields() {}
 

@@ -8,6 +8,7 @@ import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.RaftRole;
@@ -204,7 +205,7 @@ public record NodeReport(
                 io.optional(RaftStatus::votedFor, NamingFields.NODE),
                 io.optional(RaftStatus::leader, NamingFields.NODE),
                 io.int64(RaftStatus::applied),
-                io.field(RaftStatus::electionDue, Format.MILLIS),
-                io.field(RaftStatus::heartbeatDue, Format.MILLIS));
+                io.field(RaftStatus::electionDue, Formats.MILLIS),
+                io.field(RaftStatus::heartbeatDue, Formats.MILLIS));
     }
 }

@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.transport;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
+import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.spi.NodeAddress;
 import java.util.Optional;
@@ -54,7 +55,7 @@ public record Handshake(
         return new Handshake(
                 io.field(Handshake::id, NamingFields.NODE),
                 io.int64(Handshake::boot),
-                io.optional(Handshake::cluster, Format.TEXT),
+                io.optional(Handshake::cluster, Formats.TEXT),
                 io.field(Handshake::address, NamingFields.NODE_ADDRESS),
                 io.int32(Handshake::grpcPort),
                 io.int32(Handshake::peerPort));
