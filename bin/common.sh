@@ -272,7 +272,7 @@ keep_cli_options() {
 
 # Prints the flags for the heap size, from the variables of Nacos' container image. Without a limit the
 # JVM may use a quarter of the memory of the machine or container, but at least the initial heap size,
-# which is therefore 256 MB, unless initial_heap_flag lowers it. With ulimit -v the heap is small,
+# which is therefore 256 MB, unless initial_heap_flag sets another size. With ulimit -v the heap is small,
 # because the JVM would otherwise leave no addresses for classes.
 memory_flags() {
     first=${JVM_XMS:-$(said_to_jvm | tr ' ' '\n' | sed -n 's/^-Xms//p' | tail -n 1)}
@@ -343,18 +343,19 @@ collector_flag() {
     fi
 }
 
-# Prints the size of this node's newest snapshot in bytes, without its history files.
+# Prints the size of this node's snapshot in bytes, without its history files.
 snapshot_bytes() {
     bytes=0
-    for state in "$DATA"/raft/snapshots/*/state; do
-        [ ! -r "$state" ] || bytes=$(wc -c <"$state")
+    for state in "$DATA"/raft/snapshots/snapshot_*/state; do
+        [ ! -r "$state" ] || size=$(($(wc -c <"$state")))
+        [ "${size:-0}" -le "$bytes" ] || bytes=$size
     done
     say "$bytes"
 }
 
-# Sets the initial heap if no size is set and the JVM's default maximum is at least 256 MB. It is
-# 64 MB, because G1 would fill a larger heap with garbage. A snapshot adds room for its data.
-# Otherwise G1 would mark the whole heap again and again while the snapshot is loaded.
+# Prints the initial heap size: 64 MB plus four times the snapshot, up to the JVM's default maximum.
+# G1 would fill a larger heap with garbage, and would mark a smaller heap again and again during the
+# start. Prints nothing if the user has set a size, or if the maximum is below 256 MB.
 initial_heap_flag() {
     [ -z "${JVM_XMS:-}${JVM_XMX:-}${JVM_XMN:-}" ] && [ "$(addresses)" = unlimited ] || return 0
     case "$(said_to_jvm) ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in

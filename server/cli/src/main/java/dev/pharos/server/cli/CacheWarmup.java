@@ -1,5 +1,7 @@
 package dev.pharos.server.cli;
 
+import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
+
 import dev.pharos.core.access.User;
 import dev.pharos.server.api.grpc.SampleConnection;
 import dev.pharos.server.cli.change.StoredConfigs;
@@ -8,7 +10,9 @@ import dev.pharos.server.service.link.side.Parallel;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -41,6 +45,8 @@ final class CacheWarmup {
     private static final String GROUP = "DEFAULT_GROUP";
     private static final String TEXT = "0123456789abcdef".repeat(64);
     private static final String INSTANCE = "/v1/ns/instance";
+    private static final String ADMINISTRATOR = "/v3/auth/user/admin";
+    private static final int ATTEMPTS = 60;
     private static final String LOOPBACK = "127.0.0.1";
 
     /** The number of configurations that the recording node loads from its snapshot. */
@@ -73,7 +79,7 @@ final class CacheWarmup {
         List<Integer> ports = Stream.of(arguments).skip(2).map(Integer::valueOf).toList();
         NodeClient node = NodeClient.forAddress(LOOPBACK + ":" + ports.getFirst());
         if (fills) {
-            node.requireSuccess(node.post("/v3/auth/user/admin", login));
+            createAdministrator(node, login);
         }
         String token = node.object(node.post("/v1/auth/login", login)).text("accessToken", "");
         CacheWarmup warmup = new CacheWarmup(ports, token);
@@ -81,7 +87,8 @@ final class CacheWarmup {
             warmup.fill();
         } else {
             for (int leader : List.of(ports.getFirst(), ports.getLast())) {
-                warmup.transferLeadership(leader);
+                warmup.operate(
+                        ports.getLast(), "/cluster/leader", Map.of("to", LOOPBACK + ":" + leader));
                 warmup.run(ROUNDS);
             }
         }
@@ -90,16 +97,31 @@ final class CacheWarmup {
         }
     }
 
-    private void transferLeadership(int port) throws IOException {
-        Map<String, String> target = Map.of("to", LOOPBACK + ":" + port);
-        count(node(ports.getLast()).post("/v3/admin/core/cluster/leader", target).isSuccess());
+    /** Repeats the request while the new cluster elects its first leader. */
+    private static void createAdministrator(NodeClient node, Map<String, String> login)
+            throws IOException {
+        NodeClient.Response response = node.post(ADMINISTRATOR, login);
+        for (int left = ATTEMPTS; left > 0 && response.status() >= HTTP_INTERNAL_ERROR; left--) {
+            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+            response = node.post(ADMINISTRATOR, login);
+        }
+        // An attempt with an unknown outcome may have succeeded. The login will tell.
+        if (!response.isSuccess()) {
+            LOG.warn("could not create the administrator: {}", response.body());
+        }
+    }
+
+    private void operate(int port, String path, Map<String, String> form) throws IOException {
+        NodeClient.Response response = node(port).post("/v3/admin/core" + path, form);
+        if (!response.isSuccess()) {
+            LOG.warn("the recording lacks the step {}: {}", path, response.body());
+        }
     }
 
     /** Gives the first node a snapshot and a log, so that its recording includes a real restart. */
     private void fill() throws IOException {
         publishAll("stored-", STORED);
-        Map<String, String> snapshot = Map.of("command", "doSnapshot");
-        count(node(ports.getFirst()).post("/v3/admin/core/ops/raft", snapshot).isSuccess());
+        operate(ports.getFirst(), "/ops/raft", Map.of("command", "doSnapshot"));
         publishAll("replayed-", REPLAYED);
     }
 

@@ -41,7 +41,10 @@ public record ConfigContent(
         this(text, md5, type, encryptedKey, bytes(MemorySize.of(text), encryptedKey), true);
     }
 
-    /** Works like the constructor, and is faster because it gets the text's length in UTF-8. */
+    /**
+     * Creates content without scanning an ASCII text. {@code utf8Bytes} must be the text's length
+     * in UTF-8.
+     */
     public static ConfigContent withLength(
             String text, int utf8Bytes, String md5, String type, String encryptedKey) {
         long bytes = bytes(MemorySize.of(text, utf8Bytes), encryptedKey);

@@ -200,7 +200,7 @@ public final class ConfigState {
      */
     public List<ConfigKey> drainChanged() {
         List<ConfigKey> keys = List.copyOf(changed);
-        // After a restore, clear() would wipe a table with a slot for every key at each write.
+        // clear() would take time in proportion to the capacity, which is large after a restore.
         changed = new LinkedHashSet<>();
         return keys;
     }

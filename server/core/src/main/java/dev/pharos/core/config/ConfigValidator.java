@@ -69,7 +69,7 @@ public record ConfigValidator(int contentMaxBytes, int messageMaxBytes) {
 
     /** Checks only the size of a configuration's text. A blank text passes this check. */
     public Optional<Fault> contentSize(String text) {
-        // A character has at most three bytes, so most texts need not be read.
+        // A char takes at most three bytes in UTF-8, so a short text cannot exceed the limit.
         long bytes = 3L * text.length() <= contentMaxBytes ? 0 : MemorySize.utf8(text);
         return bytes <= contentMaxBytes
                 ? message(text, "")

@@ -28,7 +28,7 @@ public final class MemorySize {
 
     /**
      * Works like {@link #of(String)} for a text whose length in UTF-8 is known. An ASCII text is
-     * then not read at all.
+     * then not read at all. The text must not contain a lone surrogate.
      */
     public static long of(String text, int utf8Bytes) {
         return utf8Bytes == text.length() ? TEXT + utf8Bytes : of(text);

@@ -985,7 +985,8 @@ public final class SettingKeys {
                             "64KB..16GB"),
                     "How much the Raft log may grow before the node takes a snapshot and truncates"
                             + " the log. If a quarter of the last snapshot is larger than this"
-                            + " value, that quarter is the limit instead. A write counts at least 1 KB.");
+                            + " value, that quarter is the limit instead. Each write counts as at"
+                            + " least 1 KB.");
     public static final SettingKey<Integer> SNAPSHOT_ENTRIES =
             DURABLE_CHANGES.free(
                     SettingKey.integer(

@@ -70,7 +70,7 @@ public final class SampleConnection implements AutoCloseable {
         setUp.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 
-    /** Sends this token of a login with each further request. */
+    /** Sends this access token with all later requests. */
     public void useToken(String token) {
         headers = Map.of("accessToken", token);
     }

@@ -342,11 +342,14 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             // the voters at that time, so read them now.
             noteMembers();
         }
-        electionTimeout.started(
-                member().orElseThrow().term(),
-                clusterParts.orElseThrow().transport()::hasHeardLeader);
+        RaftMember own = member().orElseThrow();
+        // A single member leads already, and JRaft would apply the short limit to a joining node.
+        if (own.voters().size() > 1) {
+            electionTimeout.started(
+                    own.termAtStart(), clusterParts.orElseThrow().transport()::hasHeardLeader);
+        }
         startSnapshots();
-        monitor.orElseThrow().start(member().orElseThrow(), group());
+        monitor.orElseThrow().start(own, group());
     }
 
     /**

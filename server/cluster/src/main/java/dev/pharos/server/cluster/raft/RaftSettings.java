@@ -43,7 +43,8 @@ public record RaftSettings(
      * Defines when a snapshot is taken. Any one of the three conditions triggers a snapshot.
      *
      * @param bytes the total size of new commands that triggers a snapshot. The threshold is never
-     *     lower than a quarter of the size of the last snapshot. A command counts at least 1 KiB.
+     *     lower than a quarter of the size of the last snapshot. A command counts as at least 1
+     *     KiB.
      * @param entries the number of new entries that triggers a snapshot
      * @param every the interval at which a snapshot is taken if there are new entries
      */

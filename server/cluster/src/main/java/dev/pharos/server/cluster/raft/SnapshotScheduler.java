@@ -38,8 +38,8 @@ final class SnapshotScheduler {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
     /**
-     * The longest pause between a failed snapshot and the next automatic attempt. On a full disk,
-     * constant retries would immediately use up the space that an operator frees.
+     * The longest pause of automatic snapshots after a failure or a start. On a full disk, constant
+     * retries would immediately use up the space that an operator frees.
      */
     private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
 
@@ -49,8 +49,8 @@ final class SnapshotScheduler {
      */
     private static final int LOG_DIVISOR = 4;
 
-    /** A smaller command takes about as long to replay as a command of this size. */
-    private static final long COMMAND_BYTES_MIN = 1 << 10;
+    /** A small command takes almost as long to replay as a command of this size. */
+    private static final long COMMAND_BYTES = 1 << 10;
 
     private static final int POSTPONED_LOG_FACTOR = 4;
 
@@ -64,6 +64,7 @@ final class SnapshotScheduler {
     private final RaftSettings.SnapshotPolicy policy;
     private final Optional<SnapshotTransfers> transfers;
     private final AtomicLong newBytes = new AtomicLong();
+    private final AtomicLong newCommands = new AtomicLong();
     private final AtomicLong newEntries = new AtomicLong();
     private final AtomicBoolean underWay = new AtomicBoolean();
 
@@ -141,7 +142,8 @@ final class SnapshotScheduler {
      */
     void countEntry(long index, long bytes, int commands) {
         lastIndex = index;
-        newBytes.addAndGet(Math.max(bytes, commands * COMMAND_BYTES_MIN));
+        newBytes.addAndGet(bytes);
+        newCommands.addAndGet(commands);
         newEntries.incrementAndGet();
         beginIfDue();
     }
@@ -154,6 +156,7 @@ final class SnapshotScheduler {
      */
     void save(CompletableFuture<Void> applied, DurableSnapshotWriter writer, Closure done) {
         long bytes = newBytes.get();
+        long commands = newCommands.get();
         long entries = newEntries.get();
         PendingSnapshot begun = new PendingSnapshot(lastIndex, 0, runtime.nanos());
         try {
@@ -164,6 +167,7 @@ final class SnapshotScheduler {
                             () -> {
                                 if (write(frozenState, writer, done, begun)) {
                                     newBytes.addAndGet(-bytes);
+                                    newCommands.addAndGet(-commands);
                                     newEntries.addAndGet(-entries);
                                 }
                             });
@@ -225,7 +229,8 @@ final class SnapshotScheduler {
      */
     private boolean isDue() {
         long bytes = Math.max(policy.bytes(), snapshotBytes / LOG_DIVISOR);
-        return newBytes.get() >= bytes || newEntries.get() >= policy.entries();
+        return Math.max(newBytes.get(), newCommands.get() * COMMAND_BYTES) >= bytes
+                || newEntries.get() >= policy.entries();
     }
 
     /**

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  * Finds the publications whose receivers have mostly disappeared. It only reports them, because
  * Pharos cannot know why an application has stopped.
  *
- * <p>A node asks the other nodes only after clients of a recent change have left it soon.
+ * <p>A node asks the other nodes only if a client disconnects within two minutes after it got a
+ * recently changed configuration.
  */
 public final class LostReceiversCheck {
     private static final Duration INTERVAL = Duration.ofSeconds(5);

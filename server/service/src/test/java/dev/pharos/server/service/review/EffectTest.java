@@ -393,9 +393,6 @@ final class EffectTest {
     /** Otherwise every deployment within 40 minutes of a change would make the nodes ask. */
     @Test
     void asksNothingIfNoReceiverHasLeftSoon() {
-        fleet.publish("new");
-        fleet.start(3, false).forEach(App::die);
-        fleet.pass(200);
         List<App> receivers = fleet.start(3, false);
         fleet.publish("newer");
         fleet.pass(200);

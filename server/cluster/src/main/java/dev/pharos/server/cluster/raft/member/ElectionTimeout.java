@@ -47,7 +47,7 @@ public final class ElectionTimeout implements SilenceLimits, PeerNetwork.Reachab
     /** The leader whose connection has just broken. */
     private final AtomicReference<@Nullable LeaderTerm> lost = new AtomicReference<>();
 
-    /** Is set for one election timeout after the start of this member. */
+    /** The state at this member's start. It is cleared after one election timeout. */
     private volatile @Nullable Start start;
 
     private record Start(long term, BooleanSupplier hasHeardLeader) {}
@@ -70,7 +70,10 @@ public final class ElectionTimeout implements SilenceLimits, PeerNetwork.Reachab
         this.checkInterval = checkInterval;
     }
 
-    /** Shortens the limit for a member that has just started in this term. Blocks. */
+    /**
+     * Shortens the limit until a leader sends a message, the term rises, or one election timeout
+     * passes. Blocks.
+     */
     public void started(long term, BooleanSupplier hasHeardLeader) {
         start = new Start(term, hasHeardLeader);
         updateInterval();

@@ -96,6 +96,7 @@ public final class RaftMember implements AutoCloseable {
     private final LibraryNode node;
     private final RaftStorageFactory raftStorageFactory;
     private final RaftMemberSettings settings;
+    private final long termAtStart;
 
     /**
      * The components that a member uses.
@@ -120,6 +121,7 @@ public final class RaftMember implements AutoCloseable {
         this.node = node;
         this.raftStorageFactory = raftStorageFactory;
         this.settings = settings;
+        this.termAtStart = raftStorageFactory.votes().getTerm();
     }
 
     /**
@@ -220,6 +222,11 @@ public final class RaftMember implements AutoCloseable {
      */
     public LibraryNode.Progress lastProgress() {
         return node.lastProgress();
+    }
+
+    /** Returns the term that this member had stored when it started. */
+    public long termAtStart() {
+        return termAtStart;
     }
 
     /** Returns the newest term that this member knows. */

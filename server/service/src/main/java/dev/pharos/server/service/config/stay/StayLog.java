@@ -171,9 +171,9 @@ public final class StayLog {
     }
 
     /**
-     * Counts the clients that have left this node within {@code time}, after a stay of at most
-     * {@code lengthMax}. Leaves out a configuration whose clients at this node have all started
-     * with their content, because none of them has received a change.
+     * For each followed configuration, counts the clients that left this node within {@code time}
+     * and stayed at most {@code lengthMax}. Skips a new configuration if no client of this node was
+     * running before its creation, because then nobody has received a change.
      */
     public Map<ConfigKey, Integer> leftWithin(Duration time, Duration lengthMax) {
         long nowMillis = nowMillis();
@@ -196,8 +196,13 @@ public final class StayLog {
                 }
             }
         }
-        counts.keySet().removeIf(key -> !received.contains(key) || !follows(key));
+        counts.keySet().removeIf(key -> !follows(key) || (isNew(key) && !received.contains(key)));
         return counts;
+    }
+
+    private boolean isNew(ConfigKey key) {
+        List<HistoryRow> rows = configs.history(key);
+        return rows.size() == 1 && rows.getFirst().operation() == HistoryRow.Operation.INSERT;
     }
 
     private Stay stay(Entry entry, long nowMillis) {
