@@ -49,7 +49,8 @@ public final class DrainCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        command.noteServerOfVariable();
+        command.refuseVariableBesideLocalNode();
+command.noteServerOfVariable();
         NodeClient node = command.node();
         if (undo) {
             node.object(node.delete(PATH, Map.of()));

@@ -272,8 +272,23 @@ final class CommandRulesTest {
         }
     }
 
-    /** Runs a command in a new process whose PHAROS_SERVER has the given value. */
+    @Test
+void drainRefusesTheVariableWhileALocalNodeRuns() throws Exception {
+try (CliNode at = new CliNode(folder)) {
+String local = folder + "/admin";
+var variables = Map.of("PHAROS_SERVER", at.base(), "PHAROS_DATA", local);
+assertThat(runWith(variables, "drain").exits(2).err()).contains("PHAROS_SERVER selects " + at.base(), "--server", "--data");
+runWith(variables, "drain", "--undo", "--data", local).exits(0);
+assertThat(runWith(variables, "drain", "--undo", "--server", at.base()).err()).doesNotContain("PHAROS_SERVER");
+}
+}
+
+/** Runs a command in a new process whose PHAROS_SERVER has the given value. */
     private static Result runWith(String variable, String... command) throws Exception {
+return runWith(Map.of("PHAROS_SERVER", variable), command);
+}
+
+private static Result runWith(Map<String, String> variables, String... command) throws Exception {
         List<String> words =
                 new ArrayList<>(
                         List.of(
@@ -285,7 +300,7 @@ final class CommandRulesTest {
         words.addAll(List.of(command));
         ProcessBuilder builder =
                 new ProcessBuilder(words).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().put("PHAROS_SERVER", variable);
+        builder.environment().putAll(variables);
         Process process = builder.start();
         String err = new String(process.getErrorStream().readAllBytes(), UTF_8);
         return new Result(process.waitFor(), "", err);
