@@ -283,6 +283,25 @@ assertThat(runWith(variables, "drain", "--undo", "--server", at.base()).err()).d
 }
 }
 
+@Test
+void theLastChangeIsAChangeOfTheMainVersion() throws Exception {
+Path file = folder.resolve("content");
+try (CliNode at = new CliNode(folder)) {
+at.publish("", "DEFAULT_GROUP", "a.txt", "one");
+at.publish("", "DEFAULT_GROUP", "a.txt", "two");
+// The gray rows fill more than one page.
+for (int i = 0; i < 21; i++) {
+at.as("ann", "config gray a.txt % --percent 5", Files.writeString(file, "gray" + i)).exits(0);
+assertThat(at.as("ann", "config diff a.txt").exits(1).out()).contains("-one", "+two");
+}
+at.as("ann", "config gray a.txt --stop").exits(0);
+assertThat(at.as("ann", "config diff a.txt").exits(1).out()).contains("-one", "+two").doesNotContain("gray");
+
+at.as("ann", "config gray b.txt % --percent 5", file).exits(0);
+assertThat(at.as("ann", "config diff b.txt").exits(1).err()).contains("only changes of gray releases");
+}
+}
+
 /** Runs a command in a new process whose PHAROS_SERVER has the given value. */
     private static Result runWith(String variable, String... command) throws Exception {
 return runWith(Map.of("PHAROS_SERVER", variable), command);
