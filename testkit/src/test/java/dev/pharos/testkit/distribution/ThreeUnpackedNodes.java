@@ -60,15 +60,17 @@ record ThreeUnpackedNodes(List<UnpackedNode> unpackedNodes) implements AutoClose
         start(Map.of());
     }
 
-    /** Like {@link #start()}, with these environment variables. */
-    void start(Map<String, String> variables) throws IOException, InterruptedException {
-        for (UnpackedNode unpackedNode : unpackedNodes) {
-            unpackedNode.start(variables);
+    /** Like {@link #start()}, with these environment variables. Returns what each start prints. */
+List<String> start(Map<String, String> variables) throws IOException, InterruptedException {
+List<String> printed = new ArrayList<>();
+for (UnpackedNode unpackedNode : unpackedNodes) {
+printed.add(unpackedNode.start(variables));
         }
         for (UnpackedNode unpackedNode : unpackedNodes) {
             await().untilAsserted(
                             () -> unpackedNode.curl().assertInClusterOf(unpackedNodes.size()));
-        }
+}
+return printed;
     }
 
     List<UnpackedNode> others(UnpackedNode unpackedNode) {

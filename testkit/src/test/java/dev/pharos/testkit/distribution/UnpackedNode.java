@@ -18,10 +18,11 @@ record UnpackedNode(UnpackedDistribution home, String address, Curl curl) {
         start(Map.of());
     }
 
-    /** Starts the node with these environment variables. */
-    void start(Map<String, String> variables) throws IOException, InterruptedException {
+    /** Starts the node with these environment variables, and returns what the script prints. */
+String start(Map<String, String> variables) throws IOException, InterruptedException {
         ProcessResult result = home.script(variables, "startup.sh");
         assertThat(result.status()).as(result.text()).isZero();
+return result.text();
     }
 
     /** Starts the node as a terminal does it, which shows passwords, and returns what it shows. */

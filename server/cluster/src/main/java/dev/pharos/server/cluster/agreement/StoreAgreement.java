@@ -140,7 +140,12 @@ public final class StoreAgreement implements ClusterStore {
     }
 
     @Override
-    public boolean isReplacingDatabase() {
+public boolean isWaiting() {
+return granted.isEmpty() && refused.isEmpty();
+}
+
+@Override
+public boolean isReplacingDatabase() {
         return isReplacingDatabase;
     }
 

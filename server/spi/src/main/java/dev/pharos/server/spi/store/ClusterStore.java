@@ -27,7 +27,12 @@ public interface ClusterStore {
                 }
 
                 @Override
-                public boolean isReplacingDatabase() {
+public boolean isWaiting() {
+return false;
+}
+
+@Override
+public boolean isReplacingDatabase() {
                     return false;
                 }
 
@@ -89,6 +94,11 @@ public interface ClusterStore {
      * database.
      */
     Optional<Fault.Unavailable> refusal();
+
+/**
+ * Returns whether the only reason for the {@link #refusal} is that another member has not reported its store yet. This is normal at the first start of a cluster.
+ */
+boolean isWaiting();
 
     /**
      * Returns whether this node is the only node that is configured for a new database, after the

@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.commandlog;
 
+import org.slf4j.event.Level;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.Deadline;
@@ -205,23 +206,25 @@ final class DatabaseStatus implements Session.Progress {
      */
     Fault fails(FindingKind kind, Phrase reason) {
         finding = Optional.of(kind.at(PLACE).with("reason", ofDatabase(reason)));
-        return refuse(reason, REMEDY);
+        return refuse(reason, REMEDY, Level.WARN);
     }
 
     /**
-     * Refuses writes until an operator acts. Unlike {@link #fails}, this method does not report the
+     * Refuses writes until an operator acts, or until other members report. Unlike {@link #fails}, this method does not report the
      * problem to the operator, so the caller must do that.
-     */
-    void holds(Phrase reason, Phrase remedy) {
-        finding = Optional.empty();
-        refuse(reason, remedy);
+ *
+ * @param level the level of the log line
+ */
+void holds(Phrase reason, Phrase remedy, Level level) {
+finding = Optional.empty();
+refuse(reason, remedy, level);
     }
 
-    private Fault refuse(Phrase reason, Phrase remedy) {
+    private Fault refuse(Phrase reason, Phrase remedy, Level level) {
         rule.setOutage(true);
         Fault fault = new Fault.Unavailable(ofDatabase(reason), remedy);
         if (!refusal.getAndSet(Optional.of(fault)).equals(Optional.of(fault))) {
-            LOG.warn(
+            LOG.atLevel(level).log(
                     "{}",
                     Phrase.inContext("warning", "{cause}; {remedy}")
                             .with("cause", reason)

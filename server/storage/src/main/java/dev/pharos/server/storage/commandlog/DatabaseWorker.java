@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.commandlog;
 
+import org.slf4j.event.Level;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Fault;
@@ -384,14 +385,20 @@ final class DatabaseWorker {
         Phrase all = Phrase.clauses(clauses);
         for (Exception reason : reasons.values()) {
             if (reason instanceof ReloadRefusedException refused) {
-                status.holds(all, refused.remedy());
+                boolean isWait = reasons.values().stream().allMatch(DatabaseWorker::isNormalAtStart);
+status.holds(all, refused.remedy(), isWait ? Level.INFO : Level.WARN);
                 return;
             }
         }
         status.fails(SqlErrors.findingOf(SqlErrors.mostUseful(reasons.values())), all);
     }
 
-    private static Phrase takesNoWrites(String place, Exception failure) {
+    /** Returns whether the node only waits for other members, or has found a read-only replica. */
+private static boolean isNormalAtStart(Exception failure) {
+return failure instanceof ReloadRefusedException refused ? refused.isWait() : failure instanceof SQLException e && SqlErrors.READ_ONLY.match(e);
+}
+
+private static Phrase takesNoWrites(String place, Exception failure) {
         return new Phrase("{place} takes no writes: {message}")
                 .with("place", place)
                 .with("message", message(failure));

@@ -11,6 +11,7 @@ public final class ReloadRefusedException extends PhrasedSqlException {
     private static final long serialVersionUID = 1;
 
     private final transient Phrase remedy;
+private final boolean isWait;
 
     /**
      * Creates the exception.
@@ -19,9 +20,20 @@ public final class ReloadRefusedException extends PhrasedSqlException {
      *     the text does not need to name the database.
      */
     public ReloadRefusedException(Phrase cause, Phrase remedy) {
-        super(cause);
-        this.remedy = remedy;
-    }
+        this(cause, remedy, false);
+}
+
+/** Creates the exception for a refusal that may be a normal wait. See {@link #isWait}. */
+public ReloadRefusedException(Phrase cause, Phrase remedy, boolean isWait) {
+super(cause);
+this.remedy = remedy;
+this.isWait = isWait;
+}
+
+/** Returns whether the node only waits for other members, so that no operator has to act. */
+public boolean isWait() {
+return isWait;
+}
 
     public Phrase remedy() {
         return remedy;
