@@ -103,7 +103,8 @@ public final class ApplyOptions {
         }
         OpsClient ops = command.ops();
 
-        Optional<RequestSummary> made;
+        new StoredConfigs(ops).warnUnlessCreated(namespace, command);
+Optional<RequestSummary> made;
         if (applies) {
             ops.requireUnprotected(namespace, REQUEST_INSTEAD);
             made = ops.publish(namespace, note(defaultNote), edits, forced);

@@ -169,6 +169,7 @@ public final class RequestCli {
                                     + " DATA_ID)"));
         }
         new StoredConfigs(ops).requireKnown(namespace);
+new StoredConfigs(ops).warnUnlessCreated(namespace, command);
         RequestSummary made = ops.propose(namespace, note, edits, options.forced());
         int same = edits.size() - made.changeCount();
         if (same > 0) {
@@ -341,6 +342,7 @@ public final class RequestCli {
         new GrayDoubts(command).print(id);
         RequestSummary request = command.ops().step("POST", "publish", id, seen(revision));
         new RequestText(command, request).printPublished();
+warnUnlessCreated(command, request);
         return waiting.finish(command, request, json -> json.members(request));
     }
 
@@ -375,7 +377,8 @@ public final class RequestCli {
                         .with("id", id)
                         .with("undoing", undoing.id());
         new RequestText(command, undoing).print(done);
-        new GrayWarnings(command).print(undoing);
+        warnUnlessCreated(command, undoing);
+new GrayWarnings(command).print(undoing);
         return waiting.finish(command, undoing, json -> json.members(undoing));
     }
 
@@ -414,7 +417,8 @@ public final class RequestCli {
                                 .with("clients", gray.clients())
                                 .with("id", id);
         if (!gray.stops()) {
-            Phrase kept =
+warnUnlessCreated(command, request);
+Phrase kept =
                     new Phrase(
                             "{name}: a gray release removes nothing, so all clients keep this"
                                     + " configuration until the request is published");
@@ -426,7 +430,12 @@ public final class RequestCli {
         return waiting.finish(command, request, json -> json.members(request));
     }
 
-    private static Map<String, String> seen(Optional<Integer> revision) {
+    /** Warns if the namespace does not exist. It may have been removed after the request was saved. */
+private static void warnUnlessCreated(NodeCommand command, RequestSummary request) throws IOException {
+new StoredConfigs(command.ops()).warnUnlessCreated(request.namespaceId(), command);
+}
+
+private static Map<String, String> seen(Optional<Integer> revision) {
         return revision.map(number -> Map.of("revision", String.valueOf(number))).orElse(Map.of());
     }
 

@@ -302,6 +302,26 @@ assertThat(at.as("ann", "config diff b.txt").exits(1).err()).contains("only chan
 }
 }
 
+@Test
+void aWriteToARemovedNamespaceWarnsOnce() throws Exception {
+Path file = Files.writeString(folder.resolve("a.txt"), "a");
+Path configs = folder.resolve("configs");
+Files.writeString(Files.createDirectories(configs.resolve("g")).resolve("b.txt"), "b");
+try (CliNode at = new CliNode(folder)) {
+at.as("admin", "namespace create gone").exits(0);
+String create = "request create " + file + " --note note --namespace gone";
+assertThat(at.as("ann", create).exits(0).err()).isEmpty();
+at.as("admin", "namespace remove gone").exits(0);
+for (String line : List.of("request gray 1 --percent 5", "request publish 1",
+"config sync " + configs + " --apply --namespace gone",
+"request create c.txt=" + file + " --note note --namespace gone",
+"request rollback 1",
+"config rollback --to 10m --apply --namespace gone")) {
+assertThat(at.as("ann", line).err()).as(line).containsOnlyOnce("the namespace gone has not been created");
+}
+}
+}
+
 /** Runs a command in a new process whose PHAROS_SERVER has the given value. */
     private static Result runWith(String variable, String... command) throws Exception {
 return runWith(Map.of("PHAROS_SERVER", variable), command);
