@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.admin;
 
+import dev.pharos.server.api.http.Forms;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -146,9 +147,7 @@ public final class NamespaceCli {
 
     @Command(
             description =
-                    "Remove an empty namespace. If the namespace still has configurations"
-                            + " or services, the command keeps them, and the namespace disappears"
-                            + " after you have removed them.",
+                    "Remove an empty namespace. The command refuses a namespace that still has configurations or services.",
             footer = "  pharos namespace remove test")
     void remove(
             @Mixin NodeCommand command, @Parameters(paramLabel = "ID", description = ID) String id)
@@ -158,18 +157,32 @@ public final class NamespaceCli {
         }
         StoredConfigs stored = new StoredConfigs(command.ops());
         stored.requireCreated(Namespace.of(id));
-        NodeClient node = command.node();
-        node.requireSuccess(node.delete(NAMESPACE, Map.of("namespaceId", id)));
-        boolean isRemoved = !stored.isCreated(Namespace.of(id));
-        Phrase outcome =
-                isRemoved
-                        ? new Phrase("removed the namespace {namespace}")
-                        : new Phrase(
-                                "the namespace {namespace} still has configurations or"
-                                        + " services. It will be removed when it is empty");
-        command.line(outcome.with("namespace", id));
-        command.result(json -> json.text("namespaceId", id).flag("removed", isRemoved));
-    }
+JsonObject definition = stored.namespaces().stream().filter(one -> Namespace.of(one.text("namespace", "")).equals(Namespace.of(id))).findFirst().orElse(JsonObject.EMPTY);
+requireEmpty(command.ops(), id, definition.number("configCount", 0));
+NodeClient node = command.node();
+node.requireSuccess(node.delete(NAMESPACE, Map.of("namespaceId", id)));
+if (stored.isCreated(Namespace.of(id))) {
+// Somebody has written to the namespace after the check, so the node has only marked it
+// for a later removal. An update clears that mark.
+Map<String, String> same = Map.of("namespaceId", id, "namespaceName", definition.text("namespaceShowName", id), "namespaceDesc", definition.text("namespaceDesc", ""));
+node.requireSuccess(node.change("PUT", NAMESPACE, same, Forms.TYPE, new byte[0]));
+throw new PhrasedException(new Phrase("the namespace {namespace} was not removed, because it has just received a configuration or a service").with("namespace", id));
+}
+command.line(new Phrase("removed the namespace {namespace}").with("namespace", id));
+command.result(json -> json.text("namespaceId", id).flag("removed", true));
+}
+
+private static void requireEmpty(OpsClient ops, String id, long mainVersions) throws IOException {
+Map<String, String> search = Map.of("search", "blur", "tenant", id, "group", "*", "dataId", "*");
+long configs = mainVersions + ops.grays(search).stream().filter(one -> !one.hasFormal()).count();
+Map<String, String> query = Map.of("namespaceId", id, "withInstances", "false");
+int services = ops.node().pages("/v1/ns/catalog/services", query, "serviceList").size();
+if (configs + services > 0) {
+String quoted = Words.quoted(id);
+throw new PhrasedException(new Phrase("the namespace {namespace} was not removed, because it still has {configs} {configs:configuration|configurations} and {services} {services:service|services} (see {configList} and {serviceList})")
+.with("namespace", id).with("configs", configs).with("services", services).with("configList", ops.command("config list --namespace " + quoted)).with("serviceList", ops.command("service list --namespace " + quoted)));
+}
+}
 
     @Command(
             description =

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import com.sun.net.httpserver.HttpServer;
 import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.change.DeliveryWait;
@@ -242,8 +243,7 @@ final class CommandRulesTest {
             assertThat(at.as("ann", "config import % --namespace full --apply", zip).exits(0).out())
                     .contains("1 new");
 
-            assertThat(at.as("admin", "namespace remove full").exits(0).out())
-                    .contains("still has");
+            assertThat(at.as("admin", "namespace remove full").exits(2).err()).contains("still has 1 configuration and 0 services");
             at.as("ann", "config get a.txt --group shop --namespace full").exits(0);
             at.as("admin", "namespace create empty").exits(0);
             assertThat(at.as("admin", "namespace remove empty").exits(0).out())
@@ -319,6 +319,46 @@ for (String line : List.of("request gray 1 --percent 5", "request publish 1",
 "config rollback --to 10m --apply --namespace gone")) {
 assertThat(at.as("ann", line).err()).as(line).containsOnlyOnce("the namespace gone has not been created");
 }
+}
+}
+
+@Test
+void aRefusedNamespaceStaysAfterItHasBecomeEmpty() throws Exception {
+Path file = Files.writeString(folder.resolve("content"), "a");
+try (CliNode at = new CliNode(folder)) {
+at.as("admin", "namespace create gray").exits(0);
+at.as("ann", "config gray a.txt % --percent 5 --namespace gray", file).exits(0);
+assertThat(at.as("admin", "namespace remove gray").exits(2).err()).contains("1 configuration and 0 services");
+at.as("ann", "config gray a.txt --stop --namespace gray").exits(0);
+assertThat(at.as("admin", "namespace list").out()).contains("gray");
+
+at.as("admin", "namespace create shop").exits(0);
+new NodeClient(at.base()).post("/v1/ns/service", Map.of("serviceName", "quiet", "namespaceId", "shop"));
+assertThat(at.as("admin", "namespace remove shop").exits(2).err()).contains("0 configurations and 1 service");
+}
+}
+
+@Test
+void cancelsTheRemovalOfANamespaceThatWasFilledAfterTheCheck() throws Exception {
+List<String> changes = new CopyOnWriteArrayList<>();
+byte[] answer = """
+                {"data":[{"namespace":"shop","namespaceShowName":"Shop"}],"serviceList":[],"pageItems":[]}
+                """.getBytes(UTF_8);
+HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+node.createContext("/", exchange -> {
+try (exchange) {
+changes.add(exchange.getRequestMethod() + " " + exchange.getRequestURI().getQuery());
+exchange.sendResponseHeaders(200, 0);
+exchange.getResponseBody().write(answer);
+}
+});
+node.start();
+try {
+String address = "127.0.0.1:" + node.getAddress().getPort();
+assertThat(CliNode.run("namespace remove shop --server %", address).exits(2).err()).contains("has just received");
+assertThat(changes.getLast()).startsWith("PUT ").contains("namespaceName=Shop");
+} finally {
+node.stop(0);
 }
 }
 
