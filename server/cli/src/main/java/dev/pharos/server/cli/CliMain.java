@@ -140,7 +140,7 @@ public final class CliMain implements LanguageChoice {
     public static CommandLine commandLine(Language language, String firstWord) {
         CommandLine line = new CommandLine(new CliMain(language));
         commandsFor(firstWord).forEach(line::addSubcommand);
-        line.getCommandSpec().versionProvider(() -> new String[] {"Pharos " + Release.version()});
+        line.getCommandSpec().versionProvider(() -> new String[] {VersionCli.text()});
         describeAlike(line);
         return line;
     }
@@ -196,16 +196,7 @@ public final class CliMain implements LanguageChoice {
     private static int misunderstood(ParameterException wrong, String[] words) {
         CommandLine command = wrong.getCommandLine();
         String name = command.getCommandSpec().qualifiedName();
-        Optional<String> near =
-                wrong instanceof UnmatchedArgumentException unknown
-                        ? unknown.getUnmatched().stream()
-                                .findFirst()
-                                .flatMap(word -> Suggestions.of(word, command.getCommandSpec()))
-                        : Optional.empty();
-        Phrase remedy =
-                near.isEmpty()
-                        ? new Phrase(" (see {command} --help)").with("command", name)
-                        : new Phrase(" (did you mean {word}?)").with("word", near.get());
+Phrase remedy = UsageErrors.remedy(wrong);
         // Picocli stops at the first error, so it may not have read --json yet.
         List<String> given = List.of(words);
         Language chosen =

@@ -1,5 +1,8 @@
 package dev.pharos.server.cli;
 
+import picocli.CommandLine.Model.CommandSpec;
+import java.util.Optional;
+import java.util.Map;
 import dev.pharos.core.model.Phrase;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,10 +14,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * Describes an invalid command line for translations. In English, the message of picocli is used.
+ * Describes an invalid command line and its remedy. In English, picocli describes the error.
  */
 final class UsageErrors {
-    private UsageErrors() {}
+    private static final Map<String, String> SCRIPTS = Map.of("start", "bin/startup.sh", "stop", "bin/shutdown.sh");
+
+private UsageErrors() {}
 
     /** Returns a sentence about the error that picocli has found in these words. */
     static Phrase describe(ParameterException wrong, List<String> words) {
@@ -41,7 +46,29 @@ final class UsageErrors {
                 .with("reason", String.valueOf(wrong.getMessage()));
     }
 
-    private static Phrase unmatched(UnmatchedArgumentException unknown, boolean hasSubcommands) {
+    /** Returns the advice that follows the error, in parentheses. */
+static Phrase remedy(ParameterException wrong) {
+CommandSpec command = wrong.getCommandLine().getCommandSpec();
+Phrase help = new Phrase(" (see {command} --help)").with("command", command.qualifiedName());
+if (!(wrong instanceof UnmatchedArgumentException unknown) || unknown.getUnmatched().isEmpty()) {
+return help;
+}
+String word = unknown.getUnmatched().getFirst();
+boolean isTop = command.parent() == null;
+if (isTop && SCRIPTS.containsKey(word)) {
+return new Phrase(" (use the script {script})").with("script", SCRIPTS.getOrDefault(word, ""));
+}
+Optional<String> near = Suggestions.of(word, command);
+if (near.isPresent()) {
+return new Phrase(" (did you mean {word}?)").with("word", near.get());
+}
+if (isTop || unknown.isUnknownOption() || command.subcommands().isEmpty()) {
+return help;
+}
+return new Phrase(" (the commands are: {commands})").with("commands", Phrase.list(command.subcommands().keySet().stream().sorted().toList()));
+}
+
+private static Phrase unmatched(UnmatchedArgumentException unknown, boolean hasSubcommands) {
         List<String> words = unknown.getUnmatched();
         if (unknown.isUnknownOption()) {
             return new Phrase("unknown option '{option}'").with("option", words.getFirst());

@@ -1,5 +1,8 @@
 package dev.pharos.server.cli;
 
+import dev.pharos.server.bootstrap.process.Release;
+import dev.pharos.server.cli.output.OutputFormat;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -7,10 +10,15 @@ import picocli.CommandLine.Spec;
 /** The command {@code version}, which does the same as the option {@code --version}. */
 @Command(name = "version", description = "Print the version.", footer = "  pharos version")
 final class VersionCli implements Runnable {
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Mixin private OutputFormat format = new OutputFormat();
 
     @Override
     public void run() {
-        spec.root().commandLine().printVersionHelp(spec.commandLine().getOut());
+        format.line(text());
+format.result(json -> json.text("version", Release.version()));
+}
+
+static String text() {
+return "Pharos " + Release.version();
     }
 }

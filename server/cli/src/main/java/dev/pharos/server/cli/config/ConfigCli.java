@@ -204,7 +204,10 @@ public final class ConfigCli {
                                 options.toParameters(Map.of("search", "accurate")),
                                 "pageItems");
         command.result(json -> json.objects("history", rows, JsonWriter::members));
-        command.listing(rows)
+if (rows.isEmpty()) {
+return command.negative(Phrase.of("pharos: ").plus(noHistory(options)));
+}
+command.listing(rows)
                 .column("ID", one -> one.text("id", ""))
                 .column(
                         new Phrase("TIME"),
@@ -216,9 +219,7 @@ public final class ConfigCli {
                         new Phrase("KIND"),
                         one -> Words.translated(one.text("publishType", ""), KINDS))
                 .print();
-        return rows.isEmpty()
-                ? command.negative(Phrase.of("pharos: ").plus(noHistory(options)))
-                : 0;
+        return 0;
     }
 
     static Phrase noHistory(ConfigOptions options) {

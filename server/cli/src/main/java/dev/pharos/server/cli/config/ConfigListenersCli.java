@@ -61,7 +61,9 @@ final class ConfigListenersCli implements Callable<Integer> {
                     .column(new Phrase("HAS"), one -> content(one.md5(), md5, grays))
                     .print();
         }
-        DeliveryWait.describe(delivery).forEach(command::line);
+        if (md5.isPresent() || !listeners.isEmpty()) {
+DeliveryWait.describe(delivery).forEach(command::line);
+}
         DeliveryWait.warnings(delivery).forEach(command::note);
         delivery.grays().forEach(gray -> GrayDoubts.describe(gray).forEach(command::note));
         command.result(json -> json.members(delivery).message("clients", listeners));

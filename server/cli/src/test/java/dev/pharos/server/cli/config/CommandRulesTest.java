@@ -89,7 +89,7 @@ final class CommandRulesTest {
                                                         .isNotEmpty();
                                                 softly.assertThat(result.out())
                                                         .as(line)
-                                                        .doesNotContain("pharos:");
+                                                        .isEmpty();
                                             }));
             at.as("guest", "user reset ann").exits(2);
         }
@@ -360,6 +360,39 @@ assertThat(changes.getLast()).startsWith("PUT ").contains("namespaceName=Shop");
 } finally {
 node.stop(0);
 }
+}
+
+@Test
+void exportCountsItsConfigurationsAndAPreviewExitsAsTheHelpSays() throws Exception {
+Path file = Files.writeString(folder.resolve("content"), "gray");
+Path zip = folder.resolve("all.zip");
+try (CliNode at = new CliNode(folder)) {
+at.publish("", "shop", "a.txt", "a");
+at.publish("", "other", "b.txt", "b");
+at.as("ann", "config gray a.txt % --group shop --percent 5", file).exits(0);
+Result all = at.as("ann", "config export %", zip).exits(0);
+assertThat(all.out()).startsWith("exported 2 configurations");
+assertThat(all.err()).contains("leaves out the gray releases of 1 configuration");
+Result one = at.as("ann", "config export % --group other --json", folder.resolve("one.zip"));
+assertThat(one.exits(0).json().number("count", 0)).isOne();
+assertThat(one.err()).isEmpty();
+
+at.as("ann", "config import %", zip).exits(2);
+at.as("ann", "config import % --policy overwrite", zip).exits(0);
+assertThat(CliNode.run("config import --help").out()).containsIgnoringWhitespaces("with 2 if the import would be refused");
+}
+}
+
+@Test
+void versionPrintsJson() {
+String version = CliNode.run("version --json").exits(0).json().text("version", "");
+assertThat(CliNode.run("version").out().strip()).isEqualTo("Pharos " + version);
+}
+
+@Test
+void anUnknownCommandLeadsToTheCommandOrScriptThatDoesTheSame() {
+Map.of("config delete a", "remove", "config publish a", "put", "namespace delete a", "remove", "webhook create a", "add", "token remove a", "revoke", "start", "bin/startup.sh", "stop", "bin/shutdown.sh")
+.forEach((typed, meant) -> assertThat(CliNode.run(typed).exits(2).err()).contains(meant).hasLineCount(1));
 }
 
 /** Runs a command in a new process whose PHAROS_SERVER has the given value. */
