@@ -395,6 +395,13 @@ Map.of("config delete a", "remove", "config publish a", "put", "namespace delete
 .forEach((typed, meant) -> assertThat(CliNode.run(typed).exits(2).err()).contains(meant).hasLineCount(1));
 }
 
+@Test
+void settingsPrintsItsNotesToStandardError() {
+Result result = CliNode.run("settings --set nacos.core.auth.enable=true --home %", folder).exits(0);
+assertThat(result.err()).contains("note: nacos.core.auth.enable has no effect");
+assertThat(result.out()).doesNotContain("note:");
+}
+
 /** Runs a command in a new process whose PHAROS_SERVER has the given value. */
     private static Result runWith(String variable, String... command) throws Exception {
 return runWith(Map.of("PHAROS_SERVER", variable), command);
