@@ -256,13 +256,15 @@ public final class ServiceCli {
                                     .texts("silentNodes", silent));
             return status;
         }
-        command.listing(events)
-                .column(new Phrase("TIME"), ServiceCli::time)
-                .column(new Phrase("INSTANCE"), ServiceCli::address)
-                .column(new Phrase("EVENT"), EventText::kind)
-                .column(new Phrase("NODE"), one -> one.text("node", ""))
-                .column(REASON, EventText::reason)
-                .print();
+        if (!isUnknown) {
+            command.listing(events)
+                    .column(new Phrase("TIME"), ServiceCli::time)
+                    .column(new Phrase("INSTANCE"), ServiceCli::address)
+                    .column(new Phrase("EVENT"), EventText::kind)
+                    .column(new Phrase("NODE"), one -> one.text("node", ""))
+                    .column(REASON, EventText::reason)
+                    .print();
+        }
         long older = history.number("totalCount", 0) - events.size();
         if (older > 0) {
             command.note(
