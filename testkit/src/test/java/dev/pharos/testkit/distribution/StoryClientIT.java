@@ -40,7 +40,8 @@ final class StoryClientIT {
                         NacosDatabase.properties(database),
                         StandardOpenOption.APPEND);
             }
-            assertThat(nodes.start(CHINESE)).allSatisfy(printed -> assertThat(printed).doesNotContain("WARN"));
+            assertThat(nodes.start(CHINESE))
+                    .allSatisfy(printed -> assertThat(printed).doesNotContain("WARN"));
             List<String> addresses =
                     nodes.unpackedNodes().stream().map(UnpackedNode::address).toList();
             var workspace = ClientWorkspace.at(String.join(",", addresses), FOLDER, "application");

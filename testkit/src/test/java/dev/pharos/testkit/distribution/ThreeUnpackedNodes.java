@@ -61,16 +61,16 @@ record ThreeUnpackedNodes(List<UnpackedNode> unpackedNodes) implements AutoClose
     }
 
     /** Like {@link #start()}, with these environment variables. Returns what each start prints. */
-List<String> start(Map<String, String> variables) throws IOException, InterruptedException {
-List<String> printed = new ArrayList<>();
-for (UnpackedNode unpackedNode : unpackedNodes) {
-printed.add(unpackedNode.start(variables));
+    List<String> start(Map<String, String> variables) throws IOException, InterruptedException {
+        List<String> printed = new ArrayList<>();
+        for (UnpackedNode unpackedNode : unpackedNodes) {
+            printed.add(unpackedNode.start(variables));
         }
         for (UnpackedNode unpackedNode : unpackedNodes) {
             await().untilAsserted(
                             () -> unpackedNode.curl().assertInClusterOf(unpackedNodes.size()));
-}
-return printed;
+        }
+        return printed;
     }
 
     List<UnpackedNode> others(UnpackedNode unpackedNode) {

@@ -19,10 +19,10 @@ record UnpackedNode(UnpackedDistribution home, String address, Curl curl) {
     }
 
     /** Starts the node with these environment variables, and returns what the script prints. */
-String start(Map<String, String> variables) throws IOException, InterruptedException {
+    String start(Map<String, String> variables) throws IOException, InterruptedException {
         ProcessResult result = home.script(variables, "startup.sh");
         assertThat(result.status()).as(result.text()).isZero();
-return result.text();
+        return result.text();
     }
 
     /** Starts the node as a terminal does it, which shows passwords, and returns what it shows. */

@@ -69,7 +69,7 @@ final class MessagesTest {
                     "OpsClient.java or force)",
 
                     // This text names the product.
-                    "CliMain.java Pharos ");
+                    "VersionCli.java Pharos ");
 
     private static PhraseRules.Result found;
 

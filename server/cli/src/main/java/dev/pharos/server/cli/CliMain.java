@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.Language;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.bootstrap.process.Release;
 import dev.pharos.server.bootstrap.process.TerminalLanguage;
 import dev.pharos.server.cli.admin.AuditCli;
 import dev.pharos.server.cli.admin.DatabaseCli;
@@ -35,7 +34,6 @@ import dev.pharos.server.logging.LogText;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -43,7 +41,6 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The main class of {@code pharos}, the command line for operators. */
 @Command(
@@ -196,7 +193,7 @@ public final class CliMain implements LanguageChoice {
     private static int misunderstood(ParameterException wrong, String[] words) {
         CommandLine command = wrong.getCommandLine();
         String name = command.getCommandSpec().qualifiedName();
-Phrase remedy = UsageErrors.remedy(wrong);
+        Phrase remedy = UsageErrors.remedy(wrong);
         // Picocli stops at the first error, so it may not have read --json yet.
         List<String> given = List.of(words);
         Language chosen =

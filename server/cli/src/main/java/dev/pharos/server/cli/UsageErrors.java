@@ -1,25 +1,24 @@
 package dev.pharos.server.cli;
 
-import picocli.CommandLine.Model.CommandSpec;
-import java.util.Optional;
-import java.util.Map;
 import dev.pharos.core.model.Phrase;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/**
- * Describes an invalid command line and its remedy. In English, picocli describes the error.
- */
+/** Describes an invalid command line and its remedy. In English, picocli describes the error. */
 final class UsageErrors {
-    private static final Map<String, String> SCRIPTS = Map.of("start", "bin/startup.sh", "stop", "bin/shutdown.sh");
+    private static final Map<String, String> SCRIPTS =
+            Map.of("start", "bin/startup.sh", "stop", "bin/shutdown.sh");
 
-private UsageErrors() {}
+    private UsageErrors() {}
 
     /** Returns a sentence about the error that picocli has found in these words. */
     static Phrase describe(ParameterException wrong, List<String> words) {
@@ -47,28 +46,34 @@ private UsageErrors() {}
     }
 
     /** Returns the advice that follows the error, in parentheses. */
-static Phrase remedy(ParameterException wrong) {
-CommandSpec command = wrong.getCommandLine().getCommandSpec();
-Phrase help = new Phrase(" (see {command} --help)").with("command", command.qualifiedName());
-if (!(wrong instanceof UnmatchedArgumentException unknown) || unknown.getUnmatched().isEmpty()) {
-return help;
-}
-String word = unknown.getUnmatched().getFirst();
-boolean isTop = command.parent() == null;
-if (isTop && SCRIPTS.containsKey(word)) {
-return new Phrase(" (use the script {script})").with("script", SCRIPTS.getOrDefault(word, ""));
-}
-Optional<String> near = Suggestions.of(word, command);
-if (near.isPresent()) {
-return new Phrase(" (did you mean {word}?)").with("word", near.get());
-}
-if (isTop || unknown.isUnknownOption() || command.subcommands().isEmpty()) {
-return help;
-}
-return new Phrase(" (the commands are: {commands})").with("commands", Phrase.list(command.subcommands().keySet().stream().sorted().toList()));
-}
+    static Phrase remedy(ParameterException wrong) {
+        CommandSpec command = wrong.getCommandLine().getCommandSpec();
+        Phrase help =
+                new Phrase(" (see {command} --help)").with("command", command.qualifiedName());
+        if (!(wrong instanceof UnmatchedArgumentException unknown)
+                || unknown.getUnmatched().isEmpty()) {
+            return help;
+        }
+        String word = unknown.getUnmatched().getFirst();
+        boolean isTop = command.parent() == null;
+        if (isTop && SCRIPTS.containsKey(word)) {
+            return new Phrase(" (use the script {script})")
+                    .with("script", SCRIPTS.getOrDefault(word, ""));
+        }
+        Optional<String> near = Suggestions.of(word, command);
+        if (near.isPresent()) {
+            return new Phrase(" (did you mean {word}?)").with("word", near.get());
+        }
+        if (isTop || unknown.isUnknownOption() || command.subcommands().isEmpty()) {
+            return help;
+        }
+        return new Phrase(" (the commands are: {commands})")
+                .with(
+                        "commands",
+                        Phrase.list(command.subcommands().keySet().stream().sorted().toList()));
+    }
 
-private static Phrase unmatched(UnmatchedArgumentException unknown, boolean hasSubcommands) {
+    private static Phrase unmatched(UnmatchedArgumentException unknown, boolean hasSubcommands) {
         List<String> words = unknown.getUnmatched();
         if (unknown.isUnknownOption()) {
             return new Phrase("unknown option '{option}'").with("option", words.getFirst());

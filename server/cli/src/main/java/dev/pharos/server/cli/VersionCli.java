@@ -2,10 +2,8 @@ package dev.pharos.server.cli;
 
 import dev.pharos.server.bootstrap.process.Release;
 import dev.pharos.server.cli.output.OutputFormat;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.Mixin;
 
 /** The command {@code version}, which does the same as the option {@code --version}. */
 @Command(name = "version", description = "Print the version.", footer = "  pharos version")
@@ -15,10 +13,10 @@ final class VersionCli implements Runnable {
     @Override
     public void run() {
         format.line(text());
-format.result(json -> json.text("version", Release.version()));
-}
+        format.result(json -> json.text("version", Release.version()));
+    }
 
-static String text() {
-return "Pharos " + Release.version();
+    static String text() {
+        return "Pharos " + Release.version();
     }
 }

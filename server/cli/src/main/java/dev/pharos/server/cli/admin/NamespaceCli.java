@@ -1,9 +1,9 @@
 package dev.pharos.server.cli.admin;
 
-import dev.pharos.server.api.http.Forms;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.http.Forms;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.review.ProtectionEndpoints.ProtectionStatus;
 import dev.pharos.server.cli.change.StoredConfigs;
@@ -157,32 +157,60 @@ public final class NamespaceCli {
         }
         StoredConfigs stored = new StoredConfigs(command.ops());
         stored.requireCreated(Namespace.of(id));
-JsonObject definition = stored.namespaces().stream().filter(one -> Namespace.of(one.text("namespace", "")).equals(Namespace.of(id))).findFirst().orElse(JsonObject.EMPTY);
-requireEmpty(command.ops(), id, definition.number("configCount", 0));
-NodeClient node = command.node();
-node.requireSuccess(node.delete(NAMESPACE, Map.of("namespaceId", id)));
-if (stored.isCreated(Namespace.of(id))) {
-// Somebody has written to the namespace after the check, so the node has only marked it
-// for a later removal. An update clears that mark.
-Map<String, String> same = Map.of("namespaceId", id, "namespaceName", definition.text("namespaceShowName", id), "namespaceDesc", definition.text("namespaceDesc", ""));
-node.requireSuccess(node.change("PUT", NAMESPACE, same, Forms.TYPE, new byte[0]));
-throw new PhrasedException(new Phrase("the namespace {namespace} was not removed, because it has just received a configuration or a service").with("namespace", id));
-}
-command.line(new Phrase("removed the namespace {namespace}").with("namespace", id));
-command.result(json -> json.text("namespaceId", id).flag("removed", true));
-}
+        JsonObject definition =
+                stored.namespaces().stream()
+                        .filter(
+                                one ->
+                                        Namespace.of(one.text("namespace", ""))
+                                                .equals(Namespace.of(id)))
+                        .findFirst()
+                        .orElse(JsonObject.EMPTY);
+        requireEmpty(command.ops(), id, definition.number("configCount", 0));
+        NodeClient node = command.node();
+        node.requireSuccess(node.delete(NAMESPACE, Map.of("namespaceId", id)));
+        if (stored.isCreated(Namespace.of(id))) {
+            // Somebody has written to the namespace after the check, so the node has only marked it
+            // for a later removal. An update clears that mark.
+            Map<String, String> same =
+                    Map.of(
+                            "namespaceId",
+                            id,
+                            "namespaceName",
+                            definition.text("namespaceShowName", id),
+                            "namespaceDesc",
+                            definition.text("namespaceDesc", ""));
+            node.requireSuccess(node.change("PUT", NAMESPACE, same, Forms.TYPE, new byte[0]));
+            throw new PhrasedException(
+                    new Phrase(
+                                    "the namespace {namespace} was not removed, because it has just received a configuration or a service")
+                            .with("namespace", id));
+        }
+        command.line(new Phrase("removed the namespace {namespace}").with("namespace", id));
+        command.result(json -> json.text("namespaceId", id).flag("removed", true));
+    }
 
-private static void requireEmpty(OpsClient ops, String id, long mainVersions) throws IOException {
-Map<String, String> search = Map.of("search", "blur", "tenant", id, "group", "*", "dataId", "*");
-long configs = mainVersions + ops.grays(search).stream().filter(one -> !one.hasFormal()).count();
-Map<String, String> query = Map.of("namespaceId", id, "withInstances", "false");
-int services = ops.node().pages("/v1/ns/catalog/services", query, "serviceList").size();
-if (configs + services > 0) {
-String quoted = Words.quoted(id);
-throw new PhrasedException(new Phrase("the namespace {namespace} was not removed, because it still has {configs} {configs:configuration|configurations} and {services} {services:service|services} (see {configList} and {serviceList})")
-.with("namespace", id).with("configs", configs).with("services", services).with("configList", ops.command("config list --namespace " + quoted)).with("serviceList", ops.command("service list --namespace " + quoted)));
-}
-}
+    private static void requireEmpty(OpsClient ops, String id, long mainVersions)
+            throws IOException {
+        Map<String, String> search =
+                Map.of("search", "blur", "tenant", id, "group", "*", "dataId", "*");
+        long configs =
+                mainVersions + ops.grays(search).stream().filter(one -> !one.hasFormal()).count();
+        Map<String, String> query = Map.of("namespaceId", id, "withInstances", "false");
+        int services = ops.node().pages("/v1/ns/catalog/services", query, "serviceList").size();
+        if (configs + services > 0) {
+            String quoted = Words.quoted(id);
+            throw new PhrasedException(
+                    new Phrase(
+                                    "the namespace {namespace} was not removed, because it still has {configs} {configs:configuration|configurations} and {services} {services:service|services} (see {configList} and {serviceList})")
+                            .with("namespace", id)
+                            .with("configs", configs)
+                            .with("services", services)
+                            .with("configList", ops.command("config list --namespace " + quoted))
+                            .with(
+                                    "serviceList",
+                                    ops.command("service list --namespace " + quoted)));
+        }
+    }
 
     @Command(
             description =

@@ -104,7 +104,7 @@ public final class ApplyOptions {
         OpsClient ops = command.ops();
 
         new StoredConfigs(ops).warnUnlessCreated(namespace, command);
-Optional<RequestSummary> made;
+        Optional<RequestSummary> made;
         if (applies) {
             ops.requireUnprotected(namespace, REQUEST_INSTEAD);
             made = ops.publish(namespace, note(defaultNote), edits, forced);

@@ -204,10 +204,10 @@ public final class ConfigCli {
                                 options.toParameters(Map.of("search", "accurate")),
                                 "pageItems");
         command.result(json -> json.objects("history", rows, JsonWriter::members));
-if (rows.isEmpty()) {
-return command.negative(Phrase.of("pharos: ").plus(noHistory(options)));
-}
-command.listing(rows)
+        if (rows.isEmpty()) {
+            return command.negative(Phrase.of("pharos: ").plus(noHistory(options)));
+        }
+        command.listing(rows)
                 .column("ID", one -> one.text("id", ""))
                 .column(
                         new Phrase("TIME"),

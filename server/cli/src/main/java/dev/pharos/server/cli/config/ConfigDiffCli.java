@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
 final class ConfigDiffCli implements Callable<Integer> {
     private static final int PAGE = 20;
 
-@Mixin private NodeCommand command = new NodeCommand();
+    @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private ConfigOptions options = new ConfigOptions();
     @Mixin private ContentFile content = new ContentFile();
 
@@ -100,30 +100,43 @@ final class ConfigDiffCli implements Callable<Integer> {
                 .orElseThrow(() -> new NotFoundException(missing));
     }
 
-private String beforeLastChange(NodeClient node) throws IOException {
-JsonObject change = lastMainChange(node);
-// The row of an insert holds the new content. All other rows hold the previous content.
-if (change.text("opType", "").strip().equals("I")) {
-return "";
-}
-Map<String, String> row = Map.of("nid", change.text("id", ""));
-return node.object(ConfigCli.HISTORY, options.toParameters(row)).text("content", "");
-}
+    private String beforeLastChange(NodeClient node) throws IOException {
+        JsonObject change = lastMainChange(node);
+        // The row of an insert holds the new content. All other rows hold the previous content.
+        if (change.text("opType", "").strip().equals("I")) {
+            return "";
+        }
+        Map<String, String> row = Map.of("nid", change.text("id", ""));
+        return node.object(ConfigCli.HISTORY, options.toParameters(row)).text("content", "");
+    }
 
-/** Returns the newest row of the history that does not belong to a gray release. */
-private JsonObject lastMainChange(NodeClient node) throws IOException {
-for (int page = 1; ; page++) {
-Map<String, String> query = Map.of("search", "accurate", "pageNo", String.valueOf(page), "pageSize", String.valueOf(PAGE));
-List<JsonObject> rows = node.object(ConfigCli.HISTORY, options.toParameters(query)).objects("pageItems");
-for (JsonObject row : rows) {
-if (!row.text("publishType", "").equals("gray")) {
-return row;
-}
-}
-if (rows.size() < PAGE) {
-throw new NotFoundException(page == 1 && rows.isEmpty() ? ConfigCli.noHistory(options)
-: new Phrase("the history of {name} has only changes of gray releases").with("name", options));
-}
-}
-}
+    /** Returns the newest row of the history that does not belong to a gray release. */
+    private JsonObject lastMainChange(NodeClient node) throws IOException {
+        for (int page = 1; ; page++) {
+            Map<String, String> query =
+                    Map.of(
+                            "search",
+                            "accurate",
+                            "pageNo",
+                            String.valueOf(page),
+                            "pageSize",
+                            String.valueOf(PAGE));
+            List<JsonObject> rows =
+                    node.object(ConfigCli.HISTORY, options.toParameters(query))
+                            .objects("pageItems");
+            for (JsonObject row : rows) {
+                if (!row.text("publishType", "").equals("gray")) {
+                    return row;
+                }
+            }
+            if (rows.size() < PAGE) {
+                throw new NotFoundException(
+                        page == 1 && rows.isEmpty()
+                                ? ConfigCli.noHistory(options)
+                                : new Phrase(
+                                                "the history of {name} has only changes of gray releases")
+                                        .with("name", options));
+            }
+        }
+    }
 }

@@ -1,6 +1,5 @@
 package dev.pharos.server.cli.config;
 
-import java.util.zip.ZipFile;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.Forms;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.zip.ZipFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -74,10 +74,13 @@ final class ConfigExportCli implements Callable<Integer> {
         Map<String, String> first = new TreeMap<>(search);
         first.putAll(Map.of("search", "blur", "pageNo", "1", "pageSize", "1"));
         int grays = command.ops().grays(Forms.with(search, "search", "blur")).size();
-if (grays > 0) {
-command.note(new Phrase("pharos: note: the export leaves out the gray releases of {count} {count:configuration|configurations}").with("count", grays));
-}
-if (node.object(StoredConfigs.CONFIGS, first).objects("pageItems").isEmpty()) {
+        if (grays > 0) {
+            command.note(
+                    new Phrase(
+                                    "pharos: note: the export leaves out the gray releases of {count} {count:configuration|configurations}")
+                            .with("count", grays));
+        }
+        if (node.object(StoredConfigs.CONFIGS, first).objects("pageItems").isEmpty()) {
             new StoredConfigs(command.ops()).requireKnown(Namespace.of(namespace));
             throw new NotFoundException(
                     new Phrase("nothing was exported: no configuration was found"));
@@ -92,15 +95,20 @@ if (node.object(StoredConfigs.CONFIGS, first).objects("pageItems").isEmpty()) {
             Files.deleteIfExists(part);
         }
         long count = countExported();
-command.line(new Phrase("exported {count} {count:configuration|configurations} to {file}").with("count", count).with("file", file));
-command.result(json -> json.text("file", file.toString()).number("count", count));
-return 0;
-}
+        command.line(
+                new Phrase("exported {count} {count:configuration|configurations} to {file}")
+                        .with("count", count)
+                        .with("file", file));
+        command.result(json -> json.text("file", file.toString()).number("count", count));
+        return 0;
+    }
 
-/** Counts the entries GROUP/DATA_ID. The file with the metadata is in no folder. */
-private long countExported() throws IOException {
-try (ZipFile zip = new ZipFile(file.toFile())) {
-return zip.stream().filter(one -> !one.isDirectory() && one.getName().contains("/")).count();
-}
-}
+    /** Counts the entries GROUP/DATA_ID. The file with the metadata is in no folder. */
+    private long countExported() throws IOException {
+        try (ZipFile zip = new ZipFile(file.toFile())) {
+            return zip.stream()
+                    .filter(one -> !one.isDirectory() && one.getName().contains("/"))
+                    .count();
+        }
+    }
 }

@@ -37,7 +37,10 @@ import picocli.CommandLine.Parameters;
         description = {
             "Import a zip file that was exported from Pharos or Nacos. The whole import is a single"
                     + " change.",
-            "Without --apply or --request, the command only shows what would change. It exits with 1 if anything would change, and with 2 if the import would be refused. The policy abort refuses every configuration that already exists, even with the same content."
+            "Without --apply or --request, the command only shows what would change. It exits with"
+                    + " 1 if anything would change, and with 2 if the import would be refused. The"
+                    + " policy abort refuses every configuration that already exists, even with the"
+                    + " same content."
         },
         footer = {
             "  pharos config import export.zip --namespace test",

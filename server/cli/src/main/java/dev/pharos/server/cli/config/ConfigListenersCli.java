@@ -62,8 +62,8 @@ final class ConfigListenersCli implements Callable<Integer> {
                     .print();
         }
         if (md5.isPresent() || !listeners.isEmpty()) {
-DeliveryWait.describe(delivery).forEach(command::line);
-}
+            DeliveryWait.describe(delivery).forEach(command::line);
+        }
         DeliveryWait.warnings(delivery).forEach(command::note);
         delivery.grays().forEach(gray -> GrayDoubts.describe(gray).forEach(command::note));
         command.result(json -> json.members(delivery).message("clients", listeners));

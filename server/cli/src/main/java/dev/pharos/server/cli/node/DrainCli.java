@@ -50,7 +50,7 @@ public final class DrainCli implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         command.refuseVariableBesideLocalNode();
-command.noteServerOfVariable();
+        command.noteServerOfVariable();
         NodeClient node = command.node();
         if (undo) {
             node.object(node.delete(PATH, Map.of()));

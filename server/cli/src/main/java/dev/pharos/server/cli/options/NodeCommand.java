@@ -85,17 +85,22 @@ public final class NodeCommand extends OutputFormat {
     }
 
     /**
- * Fails if PHAROS_SERVER has selected the node while a node runs on the data folder of this
- * installation. A script would act on the first node, and then stop the second one.
- */
-public void refuseVariableBesideLocalNode() throws IOException {
-if (server.isEmpty() && address().isPresent() && DataFolder.runningNodeNote(data()).isPresent()) {
-throw new PhrasedException(new Phrase("nothing was changed: PHAROS_SERVER selects {node}, but shutdown.sh would stop the node that runs on {folder} (select the node with --server HOST:PORT or --data DIR)")
-.with("node", address().orElseThrow()).with("folder", data().toAbsolutePath().normalize()));
-}
-}
+     * Fails if PHAROS_SERVER has selected the node while a node runs on the data folder of this
+     * installation. A script would act on the first node, and then stop the second one.
+     */
+    public void refuseVariableBesideLocalNode() throws IOException {
+        if (server.isEmpty()
+                && address().isPresent()
+                && DataFolder.runningNodeNote(data()).isPresent()) {
+            throw new PhrasedException(
+                    new Phrase(
+                                    "nothing was changed: PHAROS_SERVER selects {node}, but shutdown.sh would stop the node that runs on {folder} (select the node with --server HOST:PORT or --data DIR)")
+                            .with("node", address().orElseThrow())
+                            .with("folder", data().toAbsolutePath().normalize()));
+        }
+    }
 
-/** Returns a client for the operators' API of the selected node. */
+    /** Returns a client for the operators' API of the selected node. */
     public OpsClient ops() throws IOException {
         return new OpsClient(node(), this::suggest);
     }

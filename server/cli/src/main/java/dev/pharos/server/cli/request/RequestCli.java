@@ -169,7 +169,7 @@ public final class RequestCli {
                                     + " DATA_ID)"));
         }
         new StoredConfigs(ops).requireKnown(namespace);
-new StoredConfigs(ops).warnUnlessCreated(namespace, command);
+        new StoredConfigs(ops).warnUnlessCreated(namespace, command);
         RequestSummary made = ops.propose(namespace, note, edits, options.forced());
         int same = edits.size() - made.changeCount();
         if (same > 0) {
@@ -342,7 +342,7 @@ new StoredConfigs(ops).warnUnlessCreated(namespace, command);
         new GrayDoubts(command).print(id);
         RequestSummary request = command.ops().step("POST", "publish", id, seen(revision));
         new RequestText(command, request).printPublished();
-warnUnlessCreated(command, request);
+        warnUnlessCreated(command, request);
         return waiting.finish(command, request, json -> json.members(request));
     }
 
@@ -378,7 +378,7 @@ warnUnlessCreated(command, request);
                         .with("undoing", undoing.id());
         new RequestText(command, undoing).print(done);
         warnUnlessCreated(command, undoing);
-new GrayWarnings(command).print(undoing);
+        new GrayWarnings(command).print(undoing);
         return waiting.finish(command, undoing, json -> json.members(undoing));
     }
 
@@ -417,8 +417,8 @@ new GrayWarnings(command).print(undoing);
                                 .with("clients", gray.clients())
                                 .with("id", id);
         if (!gray.stops()) {
-warnUnlessCreated(command, request);
-Phrase kept =
+            warnUnlessCreated(command, request);
+            Phrase kept =
                     new Phrase(
                             "{name}: a gray release removes nothing, so all clients keep this"
                                     + " configuration until the request is published");
@@ -430,12 +430,15 @@ Phrase kept =
         return waiting.finish(command, request, json -> json.members(request));
     }
 
-    /** Warns if the namespace does not exist. It may have been removed after the request was saved. */
-private static void warnUnlessCreated(NodeCommand command, RequestSummary request) throws IOException {
-new StoredConfigs(command.ops()).warnUnlessCreated(request.namespaceId(), command);
-}
+    /**
+     * Warns if the namespace does not exist. It may have been removed after the request was saved.
+     */
+    private static void warnUnlessCreated(NodeCommand command, RequestSummary request)
+            throws IOException {
+        new StoredConfigs(command.ops()).warnUnlessCreated(request.namespaceId(), command);
+    }
 
-private static Map<String, String> seen(Optional<Integer> revision) {
+    private static Map<String, String> seen(Optional<Integer> revision) {
         return revision.map(number -> Map.of("revision", String.valueOf(number))).orElse(Map.of());
     }
 

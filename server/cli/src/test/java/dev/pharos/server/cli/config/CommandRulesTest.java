@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
-import java.util.concurrent.CopyOnWriteArrayList;
 import com.sun.net.httpserver.HttpServer;
 import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.change.DeliveryWait;
@@ -14,14 +13,19 @@ import dev.pharos.server.service.review.DeliveryService.Delivery;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the rules that hold for all commands alike. */
 final class CommandRulesTest {
+    /** Standard output is empty, except for the summary of a rollback, which is its result. */
+    private static final String ONLY_A_PLAN = "(rollback of .*\\R)?";
+
     @TempDir private Path folder;
 
     @Test
@@ -89,7 +93,7 @@ final class CommandRulesTest {
                                                         .isNotEmpty();
                                                 softly.assertThat(result.out())
                                                         .as(line)
-                                                        .isEmpty();
+                                                        .matches(ONLY_A_PLAN);
                                             }));
             at.as("guest", "user reset ann").exits(2);
         }
@@ -243,7 +247,8 @@ final class CommandRulesTest {
             assertThat(at.as("ann", "config import % --namespace full --apply", zip).exits(0).out())
                     .contains("1 new");
 
-            assertThat(at.as("admin", "namespace remove full").exits(2).err()).contains("still has 1 configuration and 0 services");
+            assertThat(at.as("admin", "namespace remove full").exits(2).err())
+                    .contains("still has 1 configuration and 0 services");
             at.as("ann", "config get a.txt --group shop --namespace full").exits(0);
             at.as("admin", "namespace create empty").exits(0);
             assertThat(at.as("admin", "namespace remove empty").exits(0).out())
@@ -273,141 +278,192 @@ final class CommandRulesTest {
     }
 
     @Test
-void drainRefusesTheVariableWhileALocalNodeRuns() throws Exception {
-try (CliNode at = new CliNode(folder)) {
-String local = folder + "/admin";
-var variables = Map.of("PHAROS_SERVER", at.base(), "PHAROS_DATA", local);
-assertThat(runWith(variables, "drain").exits(2).err()).contains("PHAROS_SERVER selects " + at.base(), "--server", "--data");
-runWith(variables, "drain", "--undo", "--data", local).exits(0);
-assertThat(runWith(variables, "drain", "--undo", "--server", at.base()).err()).doesNotContain("PHAROS_SERVER");
-}
-}
+    void drainRefusesTheVariableWhileALocalNodeRuns() throws Exception {
+        try (CliNode at = new CliNode(folder)) {
+            String local = folder + "/admin";
+            var variables = Map.of("PHAROS_SERVER", at.base(), "PHAROS_DATA", local);
+            assertThat(runWith(variables, "drain").exits(2).err())
+                    .contains("PHAROS_SERVER selects " + at.base(), "--server", "--data");
+            // The node itself refuses these calls, because it runs standalone.
+            assertThat(runWith(variables, "drain", "--data", local).err()).contains("standalone");
+            assertThat(runWith(variables, "drain", "--undo", "--server", at.base()).err())
+                    .doesNotContain("PHAROS_SERVER");
+        }
+    }
 
-@Test
-void theLastChangeIsAChangeOfTheMainVersion() throws Exception {
-Path file = folder.resolve("content");
-try (CliNode at = new CliNode(folder)) {
-at.publish("", "DEFAULT_GROUP", "a.txt", "one");
-at.publish("", "DEFAULT_GROUP", "a.txt", "two");
-// The gray rows fill more than one page.
-for (int i = 0; i < 21; i++) {
-at.as("ann", "config gray a.txt % --percent 5", Files.writeString(file, "gray" + i)).exits(0);
-assertThat(at.as("ann", "config diff a.txt").exits(1).out()).contains("-one", "+two");
-}
-at.as("ann", "config gray a.txt --stop").exits(0);
-assertThat(at.as("ann", "config diff a.txt").exits(1).out()).contains("-one", "+two").doesNotContain("gray");
+    @Test
+    void theLastChangeIsAChangeOfTheMainVersion() throws Exception {
+        Path file = folder.resolve("content");
+        try (CliNode at = new CliNode(folder)) {
+            at.publish("", "DEFAULT_GROUP", "a.txt", "one");
+            at.publish("", "DEFAULT_GROUP", "a.txt", "two");
+            // The gray rows fill more than one page.
+            for (int i = 0; i < 21; i++) {
+                at.as("ann", "config gray a.txt % --percent 5", Files.writeString(file, "gray" + i))
+                        .exits(0);
+                assertThat(at.as("ann", "config diff a.txt").exits(1).out())
+                        .contains("-one", "+two");
+            }
+            at.as("ann", "config gray a.txt --stop").exits(0);
+            assertThat(at.as("ann", "config diff a.txt").exits(1).out())
+                    .contains("-one", "+two")
+                    .doesNotContain("gray");
 
-at.as("ann", "config gray b.txt % --percent 5", file).exits(0);
-assertThat(at.as("ann", "config diff b.txt").exits(1).err()).contains("only changes of gray releases");
-}
-}
+            at.as("ann", "config gray b.txt % --percent 5", file).exits(0);
+            assertThat(at.as("ann", "config diff b.txt").exits(1).err())
+                    .contains("only changes of gray releases");
+        }
+    }
 
-@Test
-void aWriteToARemovedNamespaceWarnsOnce() throws Exception {
-Path file = Files.writeString(folder.resolve("a.txt"), "a");
-Path configs = folder.resolve("configs");
-Files.writeString(Files.createDirectories(configs.resolve("g")).resolve("b.txt"), "b");
-try (CliNode at = new CliNode(folder)) {
-at.as("admin", "namespace create gone").exits(0);
-String create = "request create " + file + " --note note --namespace gone";
-assertThat(at.as("ann", create).exits(0).err()).isEmpty();
-at.as("admin", "namespace remove gone").exits(0);
-for (String line : List.of("request gray 1 --percent 5", "request publish 1",
-"config sync " + configs + " --apply --namespace gone",
-"request create c.txt=" + file + " --note note --namespace gone",
-"request rollback 1",
-"config rollback --to 10m --apply --namespace gone")) {
-assertThat(at.as("ann", line).err()).as(line).containsOnlyOnce("the namespace gone has not been created");
-}
-}
-}
+    @Test
+    void aWriteToARemovedNamespaceWarnsOnce() throws Exception {
+        Path file = Files.writeString(folder.resolve("a.txt"), "a");
+        Path configs = folder.resolve("configs");
+        Files.writeString(Files.createDirectories(configs.resolve("g")).resolve("b.txt"), "b");
+        try (CliNode at = new CliNode(folder)) {
+            // A rollback cannot go back before the first change that the store knows.
+            at.publish("", "g", "first.txt", "a");
+            at.as("admin", "namespace create gone").exits(0);
+            String create = "request create " + file + " --note note --namespace gone";
+            assertThat(at.as("ann", create).exits(0).err()).isEmpty();
+            at.as("admin", "namespace remove gone").exits(0);
+            Instant before = Instant.now();
+            for (String line :
+                    List.of(
+                            "request gray 1 --percent 5",
+                            "request publish 1",
+                            "config sync " + configs + " --apply --namespace gone",
+                            "request create c.txt=" + file + " --note note --namespace gone",
+                            "request rollback 1",
+                            "config rollback --to " + before + " --apply --namespace gone")) {
+                assertThat(at.as("ann", line).err())
+                        .as(line)
+                        .containsOnlyOnce("the namespace gone has not been created");
+            }
+        }
+    }
 
-@Test
-void aRefusedNamespaceStaysAfterItHasBecomeEmpty() throws Exception {
-Path file = Files.writeString(folder.resolve("content"), "a");
-try (CliNode at = new CliNode(folder)) {
-at.as("admin", "namespace create gray").exits(0);
-at.as("ann", "config gray a.txt % --percent 5 --namespace gray", file).exits(0);
-assertThat(at.as("admin", "namespace remove gray").exits(2).err()).contains("1 configuration and 0 services");
-at.as("ann", "config gray a.txt --stop --namespace gray").exits(0);
-assertThat(at.as("admin", "namespace list").out()).contains("gray");
+    @Test
+    void aRefusedNamespaceStaysAfterItHasBecomeEmpty() throws Exception {
+        Path file = Files.writeString(folder.resolve("content"), "a");
+        try (CliNode at = new CliNode(folder)) {
+            at.as("admin", "namespace create gray").exits(0);
+            at.as("ann", "config gray a.txt % --percent 5 --namespace gray", file).exits(0);
+            assertThat(at.as("admin", "namespace remove gray").exits(2).err())
+                    .contains("1 configuration and 0 services");
+            at.as("ann", "config gray a.txt --stop --namespace gray").exits(0);
+            assertThat(at.as("admin", "namespace list").out()).contains("gray");
 
-at.as("admin", "namespace create shop").exits(0);
-new NodeClient(at.base()).post("/v1/ns/service", Map.of("serviceName", "quiet", "namespaceId", "shop"));
-assertThat(at.as("admin", "namespace remove shop").exits(2).err()).contains("0 configurations and 1 service");
-}
-}
+            at.as("admin", "namespace create shop").exits(0);
+            new NodeClient(at.base())
+                    .post("/v1/ns/service", Map.of("serviceName", "quiet", "namespaceId", "shop"));
+            assertThat(at.as("admin", "namespace remove shop").exits(2).err())
+                    .contains("0 configurations and 1 service");
+        }
+    }
 
-@Test
-void cancelsTheRemovalOfANamespaceThatWasFilledAfterTheCheck() throws Exception {
-List<String> changes = new CopyOnWriteArrayList<>();
-byte[] answer = """
+    @Test
+    void cancelsTheRemovalOfANamespaceThatWasFilledAfterTheCheck() throws Exception {
+        List<String> changes = new CopyOnWriteArrayList<>();
+        byte[] answer =
+                """
                 {"data":[{"namespace":"shop","namespaceShowName":"Shop"}],"serviceList":[],"pageItems":[]}
-                """.getBytes(UTF_8);
-HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-node.createContext("/", exchange -> {
-try (exchange) {
-changes.add(exchange.getRequestMethod() + " " + exchange.getRequestURI().getQuery());
-exchange.sendResponseHeaders(200, 0);
-exchange.getResponseBody().write(answer);
-}
-});
-node.start();
-try {
-String address = "127.0.0.1:" + node.getAddress().getPort();
-assertThat(CliNode.run("namespace remove shop --server %", address).exits(2).err()).contains("has just received");
-assertThat(changes.getLast()).startsWith("PUT ").contains("namespaceName=Shop");
-} finally {
-node.stop(0);
-}
-}
+                """
+                        .getBytes(UTF_8);
+        HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        node.createContext(
+                "/",
+                exchange -> {
+                    try (exchange) {
+                        changes.add(
+                                exchange.getRequestMethod()
+                                        + " "
+                                        + exchange.getRequestURI().getQuery());
+                        exchange.sendResponseHeaders(200, 0);
+                        exchange.getResponseBody().write(answer);
+                    }
+                });
+        node.start();
+        try {
+            String address = "127.0.0.1:" + node.getAddress().getPort();
+            assertThat(CliNode.run("namespace remove shop --server %", address).exits(2).err())
+                    .contains("has just received");
+            assertThat(changes.getLast()).startsWith("PUT ").contains("namespaceName=Shop");
+        } finally {
+            node.stop(0);
+        }
+    }
 
-@Test
-void exportCountsItsConfigurationsAndAPreviewExitsAsTheHelpSays() throws Exception {
-Path file = Files.writeString(folder.resolve("content"), "gray");
-Path zip = folder.resolve("all.zip");
-try (CliNode at = new CliNode(folder)) {
-at.publish("", "shop", "a.txt", "a");
-at.publish("", "other", "b.txt", "b");
-at.as("ann", "config gray a.txt % --group shop --percent 5", file).exits(0);
-Result all = at.as("ann", "config export %", zip).exits(0);
-assertThat(all.out()).startsWith("exported 2 configurations");
-assertThat(all.err()).contains("leaves out the gray releases of 1 configuration");
-Result one = at.as("ann", "config export % --group other --json", folder.resolve("one.zip"));
-assertThat(one.exits(0).json().number("count", 0)).isOne();
-assertThat(one.err()).isEmpty();
+    @Test
+    void exportCountsItsConfigurationsAndAPreviewExitsAsTheHelpSays() throws Exception {
+        Path file = Files.writeString(folder.resolve("content"), "gray");
+        Path zip = folder.resolve("all.zip");
+        try (CliNode at = new CliNode(folder)) {
+            at.publish("", "shop", "a.txt", "a");
+            at.publish("", "other", "b.txt", "b");
+            at.as("ann", "config gray a.txt % --group shop --percent 5", file).exits(0);
+            Result all = at.as("ann", "config export %", zip).exits(0);
+            assertThat(all.out()).startsWith("exported 2 configurations");
+            assertThat(all.err()).contains("leaves out the gray releases of 1 configuration");
+            Result one =
+                    at.as("ann", "config export % --group other --json", folder.resolve("one.zip"));
+            assertThat(one.exits(0).json().number("count", 0)).isOne();
+            assertThat(one.err()).isEmpty();
 
-at.as("ann", "config import %", zip).exits(2);
-at.as("ann", "config import % --policy overwrite", zip).exits(0);
-assertThat(CliNode.run("config import --help").out()).containsIgnoringWhitespaces("with 2 if the import would be refused");
-}
-}
+            at.as("ann", "config import %", zip).exits(2);
+            at.as("ann", "config import % --policy overwrite", zip).exits(0);
+            assertThat(CliNode.run("config import --help").out())
+                    .containsIgnoringWhitespaces("with 2 if the import would be refused");
+        }
+    }
 
-@Test
-void versionPrintsJson() {
-String version = CliNode.run("version --json").exits(0).json().text("version", "");
-assertThat(CliNode.run("version").out().strip()).isEqualTo("Pharos " + version);
-}
+    @Test
+    void versionPrintsJson() {
+        String version = CliNode.run("version --json").exits(0).json().text("version", "");
+        assertThat(CliNode.run("version").out().strip()).isEqualTo("Pharos " + version);
+    }
 
-@Test
-void anUnknownCommandLeadsToTheCommandOrScriptThatDoesTheSame() {
-Map.of("config delete a", "remove", "config publish a", "put", "namespace delete a", "remove", "webhook create a", "add", "token remove a", "revoke", "start", "bin/startup.sh", "stop", "bin/shutdown.sh")
-.forEach((typed, meant) -> assertThat(CliNode.run(typed).exits(2).err()).contains(meant).hasLineCount(1));
-}
+    @Test
+    void anUnknownCommandLeadsToTheCommandOrScriptThatDoesTheSame() {
+        Map.of(
+                        "config delete a",
+                        "remove",
+                        "config publish a",
+                        "put",
+                        "namespace delete a",
+                        "remove",
+                        "webhook create a",
+                        "add",
+                        "token remove a",
+                        "revoke",
+                        "start",
+                        "bin/startup.sh",
+                        "stop",
+                        "bin/shutdown.sh")
+                .forEach(
+                        (typed, meant) ->
+                                assertThat(CliNode.run(typed).exits(2).err())
+                                        .contains(meant)
+                                        .hasLineCount(1));
+    }
 
-@Test
-void settingsPrintsItsNotesToStandardError() {
-Result result = CliNode.run("settings --set nacos.core.auth.enable=true --home %", folder).exits(0);
-assertThat(result.err()).contains("note: nacos.core.auth.enable has no effect");
-assertThat(result.out()).doesNotContain("note:");
-}
+    @Test
+    void settingsPrintsItsNotesToStandardError() throws Exception {
+        Path conf =
+                Files.writeString(
+                        folder.resolve("a.properties"), "nacos.istio.mcp.server.enabled=true");
+        Result result = CliNode.run("settings --conf %", conf).exits(0);
+        assertThat(result.err()).contains("note: nacos.istio.mcp.server.enabled has no effect");
+        assertThat(result.out()).doesNotContain("note:");
+    }
 
-/** Runs a command in a new process whose PHAROS_SERVER has the given value. */
+    /** Runs a command in a new process whose PHAROS_SERVER has the given value. */
     private static Result runWith(String variable, String... command) throws Exception {
-return runWith(Map.of("PHAROS_SERVER", variable), command);
-}
+        return runWith(Map.of("PHAROS_SERVER", variable), command);
+    }
 
-private static Result runWith(Map<String, String> variables, String... command) throws Exception {
+    private static Result runWith(Map<String, String> variables, String... command)
+            throws Exception {
         List<String> words =
                 new ArrayList<>(
                         List.of(

@@ -3,35 +3,45 @@ package dev.pharos.server.cli.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import com.sun.net.httpserver.HttpServer;
 import dev.pharos.server.cli.config.CliNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class StatusCliTest {
-@ParameterizedTest
-@CsvSource(delimiter = '|', value = {"a:3306/nacos | database: a:3306/nacos", "a:3306/nacos, b:3306/nacos | database: one of the servers a:3306/nacos, b:3306/nacos"})
-void namesTheDatabaseServers(String places, String line) throws IOException {
-HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-node.createContext("/", exchange -> {
-try (exchange) {
-boolean isStorage = exchange.getRequestURI().getPath().endsWith("/storage");
-String answer = isStorage ? "{'data':{'database':'" + places + "'}}" : "{'data':[]}";
-exchange.sendResponseHeaders(200, 0);
-exchange.getResponseBody().write(answer.replace('\'', '"').getBytes(UTF_8));
-}
-});
-node.start();
-try {
-String status = "status --server 127.0.0.1:" + node.getAddress().getPort();
-assertThat(CliNode.run(status).exits(0).out().lines()).contains(line);
-} finally {
-node.stop(0);
-}
-}
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "a:3306/nacos | database: a:3306/nacos",
+                "a:3306/nacos, b:3306/nacos | database: one of the servers a:3306/nacos, b:3306/nacos"
+            })
+    void namesTheDatabaseServers(String places, String line) throws IOException {
+        HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        node.createContext(
+                "/",
+                exchange -> {
+                    try (exchange) {
+                        boolean isStorage = exchange.getRequestURI().getPath().endsWith("/storage");
+                        String answer =
+                                isStorage
+                                        ? "{'data':{'database':'" + places + "'}}"
+                                        : "{'data':[]}";
+                        exchange.sendResponseHeaders(200, 0);
+                        exchange.getResponseBody().write(answer.replace('\'', '"').getBytes(UTF_8));
+                    }
+                });
+        node.start();
+        try {
+            String status = "status --server 127.0.0.1:" + node.getAddress().getPort();
+            assertThat(CliNode.run(status).exits(0).out().lines()).contains(line);
+        } finally {
+            node.stop(0);
+        }
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"STARTING", "SUSPICIOUS", "DOWN"})

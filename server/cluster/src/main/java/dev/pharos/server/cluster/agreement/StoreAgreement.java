@@ -140,12 +140,12 @@ public final class StoreAgreement implements ClusterStore {
     }
 
     @Override
-public boolean isWaiting() {
-return granted.isEmpty() && refused.isEmpty();
-}
+    public boolean isWaiting() {
+        return granted.isEmpty() && refused.isEmpty();
+    }
 
-@Override
-public boolean isReplacingDatabase() {
+    @Override
+    public boolean isReplacingDatabase() {
         return isReplacingDatabase;
     }
 

@@ -27,12 +27,12 @@ public interface ClusterStore {
                 }
 
                 @Override
-public boolean isWaiting() {
-return false;
-}
+                public boolean isWaiting() {
+                    return false;
+                }
 
-@Override
-public boolean isReplacingDatabase() {
+                @Override
+                public boolean isReplacingDatabase() {
                     return false;
                 }
 
@@ -95,10 +95,11 @@ public boolean isReplacingDatabase() {
      */
     Optional<Fault.Unavailable> refusal();
 
-/**
- * Returns whether the only reason for the {@link #refusal} is that another member has not reported its store yet. This is normal at the first start of a cluster.
- */
-boolean isWaiting();
+    /**
+     * Returns whether the only reason for the {@link #refusal} is that another member has not
+     * reported its store yet. This is normal at the first start of a cluster.
+     */
+    boolean isWaiting();
 
     /**
      * Returns whether this node is the only node that is configured for a new database, after the

@@ -74,7 +74,8 @@ final class ClusterStoreCheck {
             // "database has lost data" warning. It would advise the operator to write the
             // configurations into the wrong database.
             guard.release();
-            throw new ReloadRefusedException(refusal.get().cause(), refusal.get().remedy(), cluster.isWaiting());
+            throw new ReloadRefusedException(
+                    refusal.get().cause(), refusal.get().remedy(), cluster.isWaiting());
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.pharos.server.storage.commandlog;
 
-import org.slf4j.event.Level;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.Deadline;
@@ -15,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Tracks whether the database accepts writes, and the reason if it does not. The response times
@@ -210,25 +210,26 @@ final class DatabaseStatus implements Session.Progress {
     }
 
     /**
-     * Refuses writes until an operator acts, or until other members report. Unlike {@link #fails}, this method does not report the
-     * problem to the operator, so the caller must do that.
- *
- * @param level the level of the log line
- */
-void holds(Phrase reason, Phrase remedy, Level level) {
-finding = Optional.empty();
-refuse(reason, remedy, level);
+     * Refuses writes until an operator acts, or until other members report. Unlike {@link #fails},
+     * this method does not report the problem to the operator, so the caller must do that.
+     *
+     * @param level the level of the log line
+     */
+    void holds(Phrase reason, Phrase remedy, Level level) {
+        finding = Optional.empty();
+        refuse(reason, remedy, level);
     }
 
     private Fault refuse(Phrase reason, Phrase remedy, Level level) {
         rule.setOutage(true);
         Fault fault = new Fault.Unavailable(ofDatabase(reason), remedy);
         if (!refusal.getAndSet(Optional.of(fault)).equals(Optional.of(fault))) {
-            LOG.atLevel(level).log(
-                    "{}",
-                    Phrase.inContext("warning", "{cause}; {remedy}")
-                            .with("cause", reason)
-                            .with("remedy", remedy));
+            LOG.atLevel(level)
+                    .log(
+                            "{}",
+                            Phrase.inContext("warning", "{cause}; {remedy}")
+                                    .with("cause", reason)
+                                    .with("remedy", remedy));
         }
         return fault;
     }

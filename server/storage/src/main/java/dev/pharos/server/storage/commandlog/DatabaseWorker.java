@@ -1,6 +1,5 @@
 package dev.pharos.server.storage.commandlog;
 
-import org.slf4j.event.Level;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Fault;
@@ -53,6 +52,7 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The thread that holds the node's main connection to the database. It writes the queued commands
@@ -385,8 +385,9 @@ final class DatabaseWorker {
         Phrase all = Phrase.clauses(clauses);
         for (Exception reason : reasons.values()) {
             if (reason instanceof ReloadRefusedException refused) {
-                boolean isWait = reasons.values().stream().allMatch(DatabaseWorker::isNormalAtStart);
-status.holds(all, refused.remedy(), isWait ? Level.INFO : Level.WARN);
+                boolean isWait =
+                        reasons.values().stream().allMatch(DatabaseWorker::isNormalAtStart);
+                status.holds(all, refused.remedy(), isWait ? Level.INFO : Level.WARN);
                 return;
             }
         }
@@ -394,11 +395,13 @@ status.holds(all, refused.remedy(), isWait ? Level.INFO : Level.WARN);
     }
 
     /** Returns whether the node only waits for other members, or has found a read-only replica. */
-private static boolean isNormalAtStart(Exception failure) {
-return failure instanceof ReloadRefusedException refused ? refused.isWait() : failure instanceof SQLException e && SqlErrors.READ_ONLY.match(e);
-}
+    private static boolean isNormalAtStart(Exception failure) {
+        return failure instanceof ReloadRefusedException refused
+                ? refused.isWait()
+                : failure instanceof SQLException e && SqlErrors.READ_ONLY.match(e);
+    }
 
-private static Phrase takesNoWrites(String place, Exception failure) {
+    private static Phrase takesNoWrites(String place, Exception failure) {
         return new Phrase("{place} takes no writes: {message}")
                 .with("place", place)
                 .with("message", message(failure));

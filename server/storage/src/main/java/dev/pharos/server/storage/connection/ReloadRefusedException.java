@@ -11,7 +11,7 @@ public final class ReloadRefusedException extends PhrasedSqlException {
     private static final long serialVersionUID = 1;
 
     private final transient Phrase remedy;
-private final boolean isWait;
+    private final boolean isWait;
 
     /**
      * Creates the exception.
@@ -21,19 +21,19 @@ private final boolean isWait;
      */
     public ReloadRefusedException(Phrase cause, Phrase remedy) {
         this(cause, remedy, false);
-}
+    }
 
-/** Creates the exception for a refusal that may be a normal wait. See {@link #isWait}. */
-public ReloadRefusedException(Phrase cause, Phrase remedy, boolean isWait) {
-super(cause);
-this.remedy = remedy;
-this.isWait = isWait;
-}
+    /** Creates the exception for a refusal that may be a normal wait. See {@link #isWait}. */
+    public ReloadRefusedException(Phrase cause, Phrase remedy, boolean isWait) {
+        super(cause);
+        this.remedy = remedy;
+        this.isWait = isWait;
+    }
 
-/** Returns whether the node only waits for other members, so that no operator has to act. */
-public boolean isWait() {
-return isWait;
-}
+    /** Returns whether the node only waits for other members, so that no operator has to act. */
+    public boolean isWait() {
+        return isWait;
+    }
 
     public Phrase remedy() {
         return remedy;
