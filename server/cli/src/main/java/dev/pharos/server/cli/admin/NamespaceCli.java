@@ -147,7 +147,8 @@ public final class NamespaceCli {
 
     @Command(
             description =
-                    "Remove an empty namespace. The command refuses a namespace that still has configurations or services.",
+                    "Remove an empty namespace. The command refuses a namespace that"
+                            + " still has configurations or services.",
             footer = "  pharos namespace remove test")
     void remove(
             @Mixin NodeCommand command, @Parameters(paramLabel = "ID", description = ID) String id)
@@ -182,7 +183,8 @@ public final class NamespaceCli {
             node.requireSuccess(node.change("PUT", NAMESPACE, same, Forms.TYPE, new byte[0]));
             throw new PhrasedException(
                     new Phrase(
-                                    "the namespace {namespace} was not removed, because it has just received a configuration or a service")
+                                    "the namespace {namespace} was not removed, because"
+                                            + " it has just received a configuration or a service")
                             .with("namespace", id));
         }
         command.line(new Phrase("removed the namespace {namespace}").with("namespace", id));
@@ -201,7 +203,11 @@ public final class NamespaceCli {
             String quoted = Words.quoted(id);
             throw new PhrasedException(
                     new Phrase(
-                                    "the namespace {namespace} was not removed, because it still has {configs} {configs:configuration|configurations} and {services} {services:service|services} (see {configList} and {serviceList})")
+                                    "the namespace {namespace} was not removed, because"
+                                            + " it still has {configs}"
+                                            + " {configs:configuration|configurations} and"
+                                            + " {services} {services:service|services} (see"
+                                            + " {configList} and {serviceList})")
                             .with("namespace", id)
                             .with("configs", configs)
                             .with("services", services)

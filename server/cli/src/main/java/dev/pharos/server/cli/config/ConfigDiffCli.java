@@ -134,7 +134,8 @@ final class ConfigDiffCli implements Callable<Integer> {
                         page == 1 && rows.isEmpty()
                                 ? ConfigCli.noHistory(options)
                                 : new Phrase(
-                                                "the history of {name} has only changes of gray releases")
+                                                "the history of {name} has only changes"
+                                                        + " of gray releases")
                                         .with("name", options));
             }
         }

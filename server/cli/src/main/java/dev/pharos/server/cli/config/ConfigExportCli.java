@@ -77,7 +77,9 @@ final class ConfigExportCli implements Callable<Integer> {
         if (grays > 0) {
             command.note(
                     new Phrase(
-                                    "pharos: note: the export leaves out the gray releases of {count} {count:configuration|configurations}")
+                                    "pharos: note: the export leaves out the gray"
+                                            + " releases of {count}"
+                                            + " {count:configuration|configurations}")
                             .with("count", grays));
         }
         if (node.object(StoredConfigs.CONFIGS, first).objects("pageItems").isEmpty()) {

@@ -94,7 +94,10 @@ public final class NodeCommand extends OutputFormat {
                 && DataFolder.runningNodeNote(data()).isPresent()) {
             throw new PhrasedException(
                     new Phrase(
-                                    "nothing was changed: PHAROS_SERVER selects {node}, but shutdown.sh would stop the node that runs on {folder} (select the node with --server HOST:PORT or --data DIR)")
+                                    "nothing was changed: PHAROS_SERVER selects {node},"
+                                            + " but shutdown.sh would stop the node that runs on"
+                                            + " {folder} (select the node with --server HOST:PORT"
+                                            + " or --data DIR)")
                             .with("node", address().orElseThrow())
                             .with("folder", data().toAbsolutePath().normalize()));
         }

@@ -367,7 +367,8 @@ final class CommandRulesTest {
         List<String> changes = new CopyOnWriteArrayList<>();
         byte[] answer =
                 """
-                {"data":[{"namespace":"shop","namespaceShowName":"Shop"}],"serviceList":[],"pageItems":[]}
+                {"data":[{"namespace":"shop","namespaceShowName":"Shop"}],
+                 "serviceList":[],"pageItems":[]}
                 """
                         .getBytes(UTF_8);
         HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);

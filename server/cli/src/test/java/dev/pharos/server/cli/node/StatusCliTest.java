@@ -17,7 +17,8 @@ final class StatusCliTest {
             delimiter = '|',
             value = {
                 "a:3306/nacos | database: a:3306/nacos",
-                "a:3306/nacos, b:3306/nacos | database: one of the servers a:3306/nacos, b:3306/nacos"
+                "a:3306/nacos, b:3306/nacos | database: one of the servers"
+                        + " a:3306/nacos, b:3306/nacos"
             })
     void namesTheDatabaseServers(String places, String line) throws IOException {
         HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
