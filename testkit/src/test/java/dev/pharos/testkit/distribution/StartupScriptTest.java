@@ -211,9 +211,7 @@ final class StartupScriptTest {
         URI node = URI.create(DataFolder.runningNodeUrl(data).orElseThrow());
         try (Curl curl = new Curl("127.0.0.1:" + node.getPort())) {
             for (String name : List.of("a", "b", "c")) {
-                String content = "x".repeat(1 << 20);
-                curl.ask(
-                        "POST", "/v1/cs/configs", "dataId", name, "group", "g", "content", content);
+                assertThat(curl.publishAsForm("g", name, "x".repeat(1 << 20))).isTrue();
             }
             String token = DataFolder.operatorToken(data).orElseThrow();
             curl.ask("POST", "/v1/core/ops/raft", "command", "doSnapshot", "accessToken", token);

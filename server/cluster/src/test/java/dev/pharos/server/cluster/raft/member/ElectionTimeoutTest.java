@@ -105,6 +105,7 @@ final class ElectionTimeoutTest {
                 int place = 1 + restart % 2;
                 group.kill(place);
                 group.start(place);
+                await().until(group.member(place)::leader, Optional::isPresent);
                 answer(group.member(place).log().append(remove("n" + restart)));
             }
 
