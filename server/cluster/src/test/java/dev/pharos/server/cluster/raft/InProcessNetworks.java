@@ -120,6 +120,7 @@ public final class InProcessNetworks implements AutoCloseable {
         private final Map<Topic, MessageHandler> handlers = new ConcurrentHashMap<>();
         private final List<ReachabilityListener> follows = new CopyOnWriteArrayList<>();
         private final Map<NodeId, ExecutorService> incoming = new ConcurrentHashMap<>();
+        private final Set<CompletableFuture<byte[]>> unanswered = ConcurrentHashMap.newKeySet();
 
         End(NodeId self) {
             this.self = self;
@@ -167,6 +168,8 @@ public final class InProcessNetworks implements AutoCloseable {
 
         private void take(
                 NodeId from, Topic topic, byte[] message, CompletableFuture<byte[]> answer) {
+            unanswered.add(answer);
+            var _ = answer.whenComplete((_, _) -> unanswered.remove(answer));
             try {
                 incoming.computeIfAbsent(from, _ -> Executors.newSingleThreadExecutor())
                         .execute(() -> say(from, topic, message, answer));
@@ -200,8 +203,11 @@ public final class InProcessNetworks implements AutoCloseable {
                                     });
         }
 
+        /** Fails the open requests, as a connection does that ends. */
         private void close() {
             incoming.values().forEach(ExecutorService::shutdownNow);
+            var gone = new UnreachableException(self + " has gone");
+            unanswered.forEach(answer -> answer.completeExceptionally(gone));
         }
     }
 }
