@@ -60,6 +60,7 @@ final class SimClient {
     private long sinceMillis;
     private boolean dead;
     private boolean busy;
+    private boolean wasUnheard;
     private int connections;
     private int registrations;
     private VersionVector known = new VersionVector();
@@ -173,7 +174,7 @@ final class SimClient {
     private void register(Consumer<SimNode> then) {
         Instance instance = Instance.at(name, ip, 80).withWeight(++registrations);
         if (beats) {
-            call(service -> service.register(CALLER, name, instance).thenApply(_ -> true), then);
+            call(at -> at.service().register(CALLER, name, instance).thenApply(_ -> true), then);
         } else {
             overConnection(
                     (service, mine) -> service.register(CALLER, name, mine, List.of(instance)),
@@ -189,9 +190,7 @@ final class SimClient {
 
     private void deregister() {
         if (beats) {
-            call(
-                    service -> service.deregister(CALLER, name, ip, 80, true).thenApply(_ -> true),
-                    this::left);
+            call(this::deregisterAt, this::left);
         } else {
             List<Instance.Address> address = List.of(Instance.at(name, ip, 80).address());
             overConnection(
@@ -199,10 +198,16 @@ final class SimClient {
         }
     }
 
+    private CompletionStage<Boolean> deregisterAt(SimNode at) {
+        // The node may receive the missing registration while its answer is under way.
+        wasUnheard = run.hasUnheard(this, at);
+        return at.service().deregister(CALLER, name, ip, 80, true).thenApply(_ -> true);
+    }
+
     private void left(SimNode at) {
         busy = false;
         known = at.digest().versions();
-        become(run.hasUnheard(this, at) ? Wanted.FADING : Wanted.OUT);
+        become(wasUnheard || run.hasUnheard(this, at) ? Wanted.FADING : Wanted.OUT);
     }
 
     /** Calls over the client's connection, or over a new one when its node does not answer. */
@@ -349,8 +354,9 @@ final class SimClient {
                             new Instance.Address(ip, 80, Instance.DEFAULT_CLUSTER),
                             Optional.empty());
             once(
-                    service ->
-                            service.heartbeat(CALLER, name, light)
+                    at ->
+                            at.service()
+                                    .heartbeat(CALLER, name, light)
                                     .thenApply(HeartbeatRequest.Response::known),
                     answer -> {
                         if (answer.filter(known -> !known.yes()).isPresent()) {
@@ -366,8 +372,7 @@ final class SimClient {
     }
 
     /** Calls any node, repeatedly until one has answered. */
-    private void call(
-            Function<InstanceService, CompletionStage<Boolean>> what, Consumer<SimNode> then) {
+    private void call(Function<SimNode, CompletionStage<Boolean>> what, Consumer<SimNode> then) {
         run.note(ip + " calls");
         once(
                 what,
@@ -385,8 +390,7 @@ final class SimClient {
 
     /** Calls any node once; the answer is absent when that node is down, or dies meanwhile. */
     private void once(
-            Function<InstanceService, CompletionStage<Boolean>> what,
-            Consumer<Optional<Answer>> then) {
+            Function<SimNode, CompletionStage<Boolean>> what, Consumer<Optional<Answer>> then) {
         boolean[] over = {false};
         Consumer<Optional<Answer>> first =
                 answer -> {
@@ -406,8 +410,7 @@ final class SimClient {
                 () -> {
                     if (at.isFilled()) {
                         run.note(ip + " at " + at.id);
-                        what.apply(at.service())
-                                .whenComplete((answer, _) -> answered(at, answer, first));
+                        what.apply(at).whenComplete((answer, _) -> answered(at, answer, first));
                     }
                 });
     }
