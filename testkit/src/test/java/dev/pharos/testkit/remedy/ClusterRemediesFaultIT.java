@@ -113,7 +113,7 @@ final class ClusterRemediesFaultIT {
                     .contains("folder-locked", "pid " + other.pid());
             PrintedRemedy paused = PrintedRemedy.await(FindingKind.NODE_SILENT, other);
             assertThat(shell(paused.command("ps") + " -o stat= -p " + other.pid())).startsWith("T");
-            shell(paused.command("kill") + " " + other.pid());
+            shell(paused.command("kill").replace("PID", Long.toString(other.pid())));
             paused.awaitEnd();
             silent.awaitEnd();
         }
