@@ -152,7 +152,7 @@ final class ServerChoiceTest {
 
             proxy.switchTo(second.port());
             node.awaitWritable();
-            assertThat(findings(node)).containsExactly("database-failed-over");
+            await().until(() -> findings(node), List.of("database-failed-over")::equals);
             assertThat(first.rows("nacos", CONTENTS)).containsExactly(List.of("one"));
         }
     }
