@@ -89,6 +89,8 @@ final class FaultRun implements AutoCloseable {
                 found.addAll(shared.judge(cluster, settling));
                 acknowledged = shared.acknowledged();
             }
+            // The listeners of this round have just ended, right after the last change.
+            doctors.ignoreFromNowOn("receivers-lost .* public/g/" + name + "-.*");
             found.addAll(Loops.awaitNone(settling, () -> writers.lost(setAside)));
             found.addAll(writers.falseAbsences());
             if (fault.isSlowness()) {
