@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,9 @@ import java.util.TreeMap;
  *   <li>A partition may hide a living provider, while a third of its service stays listed.
  * </ol>
  *
+ * <p>The Java client 1.4 waits 50 s for a paused node, and is as silent as a dead provider in that
+ * time. The first promise wins, so a long pause may hide such a provider as a partition does.
+ *
  * <p>A list contains only the healthy instances. Its time is the start of its request, so a slow
  * answer never counts as a late removal. Any thread may call the judge.
  */
@@ -34,12 +38,14 @@ final class ListJudge {
     private final Map<String, Map<String, Instant>> livingSinceByService = new HashMap<>();
     private final Map<String, Dead> deadByAddress = new LinkedHashMap<>();
     private final Map<String, Instant> lastSilenceByNode = new HashMap<>();
+    private final Set<String> httpClients = new HashSet<>();
 
     /** The first violation of each case. A wrong list is read many times. */
     private final Map<List<Object>, Promise.Violation> violations = new LinkedHashMap<>();
 
     private Fault fault = new Fault(Reach.NONE, Instant.EPOCH);
     private Instant mayHideUntil = Instant.EPOCH;
+    private Instant mayHideHttpClientsUntil = Instant.EPOCH;
 
     private static final class Fault {
         final Reach reach;
@@ -105,6 +111,8 @@ final class ListJudge {
         fault = new Fault(reach, Instant.MAX.minus(WITH_FAILED_NODE));
         if (reach == Reach.PARTITION) {
             mayHideUntil = Instant.MAX;
+        } else if (reach == Reach.PAUSED_NODE) {
+            mayHideHttpClientsUntil = Instant.MAX;
         }
     }
 
@@ -116,6 +124,8 @@ final class ListJudge {
         fault.repaired = now;
         if (fault.reach == Reach.PARTITION) {
             mayHideUntil = now.plus(CATCH_UP);
+        } else if (fault.reach == Reach.PAUSED_NODE) {
+            mayHideHttpClientsUntil = now.plus(CATCH_UP);
         }
     }
 
@@ -123,6 +133,14 @@ final class ListJudge {
     synchronized Instant calmFrom() {
         Duration returning = fault.reach.movesClients() ? Faults.RECONNECT : Duration.ZERO;
         return latest(mayHideUntil, fault.repaired.plus(returning));
+    }
+
+    /** Expects the provider of an official client in all lists from the given time on. */
+    synchronized void expect(Provider provider, Instant since) {
+        expect(provider.service(), provider.address(), since);
+        if (!provider.usesGrpc()) {
+            httpClients.add(provider.address());
+        }
     }
 
     /** Expects a living provider in all lists from the given time on. */
@@ -188,9 +206,15 @@ final class ListJudge {
         if (listed.isEmpty()) {
             report(Promise.NO_EMPTY_SERVICE, reader, service, text);
         }
-        if (time.isAfter(mayHideUntil) || 3 * listed.size() < living.size()) {
+        if (3 * listed.size() < living.size()
+                || !living.stream().allMatch(one -> listed.contains(one) || mayHide(one, time))) {
             report(Promise.LIVE_INSTANCES_STAY, reader, service, text);
         }
+    }
+
+    private boolean mayHide(String address, Instant time) {
+        return !time.isAfter(mayHideUntil)
+                || (httpClients.contains(address) && !time.isAfter(mayHideHttpClientsUntil));
     }
 
     private void report(Promise promise, String reader, Object subject, String text) {

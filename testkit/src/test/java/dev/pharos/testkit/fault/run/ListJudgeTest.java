@@ -84,6 +84,19 @@ final class ListJudgeTest {
     }
 
     @Test
+    void aLongPauseMayHideOnlyAnHttpClientUntilTheNodesHaveCaughtUp() {
+        judge.expect(new ListJudge.Provider(SERVICE, "http", false, true), at(0));
+        judge.beginFault(Reach.PAUSED_NODE);
+        assertThat(check(LIVING, 60)).isEmpty();
+        assertThat(check(Set.of("a", "b", "c", "d", "e", "http"), 61))
+                .containsExactly(Promise.LIVE_INSTANCES_STAY);
+
+        judge.endFault(at(70));
+        assertThat(check(LIVING, 90)).isEmpty();
+        assertThat(check(LIVING, 91)).containsExactly(Promise.LIVE_INSTANCES_STAY);
+    }
+
+    @Test
     void anOlderListNeedNotHaveANewProvider() {
         judge.expect(SERVICE, "new", at(10));
 

@@ -156,7 +156,7 @@ final class ProvidedService implements AutoCloseable {
     /** Expects the living providers in every list from now on. */
     void expectAll() {
         Instant now = Instant.now();
-        living.forEach(provider -> judge.expect(name, provider.facts().address(), now));
+        living.forEach(provider -> judge.expect(provider.facts(), now));
     }
 
     @Override

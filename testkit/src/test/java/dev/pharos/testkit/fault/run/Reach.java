@@ -23,7 +23,7 @@ enum Reach {
     /** The providers behind the proxy lose contact. */
     PROXY,
 
-    /** Nodes lose contact with each other. Only such a fault may hide a living provider. */
+    /** Nodes lose contact with each other. Such a fault may hide any living provider. */
     PARTITION;
 
     boolean movesClients() {
