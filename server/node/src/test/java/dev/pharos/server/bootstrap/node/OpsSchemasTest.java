@@ -214,8 +214,8 @@ final class OpsSchemasTest {
                                 assertThat(RpcProbe.json(client.ask(type, json)))
                                         .contains("\"resultCode\":200"));
         call("GET /clients", "");
-        // The overview is read now too, because the node drops this client, which answers no pings.
-        call("GET /overview", "");
+        // This client confirms no push. It answers no pings either, so the node drops it later.
+        awaitText("GET /overview", "", "\"slow\":[{");
         call("GET /config/listeners", CONFIG);
         call("GET /config/delivery", CONFIG);
         call("GET /config/rollback", CONFIG + "&to=2020-01-01T00:00:00Z");
