@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The command {@code cluster recover}, after one of two rooms with two nodes each is lost. */
@@ -29,6 +30,8 @@ final class RecoveryTest {
             assertRefused(run(behind, "restore", backup, "--force"), "these members are running");
             newest.curl().publishUntilAccepted("g", "app", "new");
             lost.forEach(NodeProcess::kill);
+            // A leader that has not stepped down yet would bring the restarted node up to date.
+            await().until(() -> RaftRoles.seenBy(newest.curl()).leader(), Optional::isEmpty);
             behind.restart();
             await().untilAsserted(
                             () ->
