@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  * Finds the publications whose receivers have mostly disappeared. It only reports them, because
  * Pharos cannot know why an application has stopped.
  *
- * <p>A node asks the other nodes only if a client disconnects within two minutes after it got a
- * recently changed configuration.
+ * <p>A node asks the other nodes only if it has lost most of its own receivers of a content. If the
+ * cluster has lost most receivers, that is true at one node at least.
  */
 public final class LostReceiversCheck {
     private static final Duration INTERVAL = Duration.ofSeconds(5);

@@ -158,9 +158,7 @@ final class Receivers {
         List<Loss> losses = new ArrayList<>();
         // Later receivers choose first, because fewer clients have started after them.
         for (Stay one : receivers.reversed()) {
-            if (one.hasLeft()
-                    && one.untilMillis() >= sinceMillis
-                    && one.length().compareTo(within) <= 0) {
+            if (one.hasLeftWithin(within) && one.untilMillis() >= sinceMillis) {
                 int own = one.start() == Stay.Start.STARTED && hasDiedSoon(one) ? 1 : 0;
                 boolean isWithProxy =
                         one.end() != Stay.End.LEFT

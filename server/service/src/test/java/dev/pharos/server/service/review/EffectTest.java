@@ -402,6 +402,19 @@ final class EffectTest {
         assertThat(fleet.questions).hasValue(0);
     }
 
+    /** Otherwise a deployment just after a change would make the nodes ask for minutes. */
+    @Test
+    void asksNothingWhileMostReceiversStay() {
+        List<App> receivers = fleet.start(9, false);
+        fleet.publish("new");
+        receivers.subList(0, 3).forEach(App::die);
+        fleet.pass(125);
+        receivers.subList(3, 9).forEach(App::die);
+        fleet.pass(200);
+
+        assertThat(fleet.questions).hasValue(0);
+    }
+
     @Test
     void forgetsTheOldestStaysWithoutBlamingAChange() {
         List<App> apps = fleet.start(2, false);

@@ -39,6 +39,7 @@ import dev.pharos.server.spi.client.Stay;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.spi.log.CommitHandler;
 import dev.pharos.server.spi.log.MemberLevels;
@@ -51,7 +52,9 @@ import dev.pharos.server.state.StateSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +76,7 @@ final class Fleet {
 
     final AtomicReference<AccessView> access = new AtomicReference<>(AccessView.EMPTY);
     final AtomicInteger questions = new AtomicInteger();
-    private final FindingRegistry findings = new FindingRegistry();
+    private final List<FindingRegistry> findingsOfNodes = new ArrayList<>();
     private final PushDispatcher dispatcher =
             new PushDispatcher(runtime, PushSettings.STANDARD, PushMeter.fresh());
     private final ConfigStateMachine state =
@@ -86,7 +89,12 @@ final class Fleet {
 
     Fleet() {
         runtime.pass(Duration.ofDays(1));
-        new LostReceiversCheck(effects, findings).start();
+        for (ConfigService node : nodes) {
+            var findings = new FindingRegistry();
+            findingsOfNodes.add(findings);
+            var own = new EffectService(runtime, node, Fleet::cluster, this::ask);
+            new LostReceiversCheck(own, findings).start();
+        }
         publish("good");
         runtime.pass(Duration.ofHours(1));
     }
@@ -205,13 +213,18 @@ final class Fleet {
         List<Finding> all = new ArrayList<>();
         for (int i = 0; i < seconds; i++) {
             pass(1);
-            all.addAll(findings.now());
+            all.addAll(findings());
         }
         return all;
     }
 
+    /** Returns the findings of all nodes. Nodes that report the same finding count once. */
     List<Finding> findings() {
-        return findings.now();
+        Map<FindingKind, Finding> byKind = new LinkedHashMap<>();
+        findingsOfNodes.stream()
+                .flatMap(findings -> findings.now().stream())
+                .forEach(one -> byKind.putIfAbsent(one.kind(), one));
+        return List.copyOf(byKind.values());
     }
 
     EffectService.Effect newest() {

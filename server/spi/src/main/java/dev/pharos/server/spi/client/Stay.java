@@ -81,6 +81,11 @@ public record Stay(
         return end != End.OPEN && end != End.RELEASED;
     }
 
+    /** Returns whether the client has left after a stay of at most this length. */
+    public boolean hasLeftWithin(Duration lengthMax) {
+        return hasLeft() && length().compareTo(lengthMax) <= 0;
+    }
+
     public Duration length() {
         return Duration.ofMillis(untilMillis - fromMillis);
     }

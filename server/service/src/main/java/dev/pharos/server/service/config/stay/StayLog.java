@@ -17,7 +17,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -172,37 +171,49 @@ public final class StayLog {
 
     /**
      * For each followed configuration, counts the clients that left this node within {@code time}
-     * and stayed at most {@code lengthMax}. Skips a new configuration if no client of this node was
-     * running before its creation, because then nobody has received a change.
+     * and stayed at most {@code lengthMax}. Skips a configuration unless this node has lost most
+     * receivers of one of its current contents in that way.
      */
     public Map<ConfigKey, Integer> leftWithin(Duration time, Duration lengthMax) {
         long nowMillis = nowMillis();
         long earliestMillis = nowMillis - time.toMillis();
         Map<ConfigKey, Integer> counts = new HashMap<>();
-        Set<ConfigKey> received = new HashSet<>();
         if (lastEndMillis >= earliestMillis) {
             for (Entry entry : copyAll().entries()) {
-                if (entry.start != Stay.Start.STARTED) {
-                    received.add(entry.config.key);
-                }
-                if (entry.visit
-                        .ended()
-                        .filter(end -> end.atMillis() >= earliestMillis)
-                        .isPresent()) {
-                    Stay stay = stay(entry, nowMillis);
-                    if (stay.hasLeft() && stay.length().compareTo(lengthMax) <= 0) {
-                        counts.merge(entry.config.key, 1, Integer::sum);
-                    }
+                if (entry.visit.ended().filter(end -> end.atMillis() >= earliestMillis).isPresent()
+                        && stay(entry, nowMillis).hasLeftWithin(lengthMax)) {
+                    counts.merge(entry.config.key, 1, Integer::sum);
                 }
             }
         }
-        counts.keySet().removeIf(key -> !follows(key) || (isNew(key) && !received.contains(key)));
+        counts.keySet().removeIf(key -> !follows(key) || !hasLostMost(key, lengthMax, nowMillis));
         return counts;
     }
 
-    private boolean isNew(ConfigKey key) {
-        List<HistoryRow> rows = configs.history(key);
-        return rows.size() == 1 && rows.getFirst().operation() == HistoryRow.Operation.INSERT;
+    private boolean hasLostMost(ConfigKey key, Duration lengthMax, long nowMillis) {
+        Map<String, Integer> surplusByMd5 = new HashMap<>();
+        Optional<ConfigView> view = configs.view(key);
+        surplusByMd5.put(
+                view.flatMap(ConfigView::formal)
+                        .map(one -> one.content().md5())
+                        .orElse(ConfigContent.NO_MD5),
+                0);
+        view.ifPresent(one -> one.grays().forEach(it -> surplusByMd5.put(it.content().md5(), 0)));
+        for (Entry entry : copyOf(Set.of(key)).entries()) {
+            if (entry.start == Stay.Start.STARTED
+                    || !surplusByMd5.containsKey(entry.content.md5())) {
+                continue;
+            }
+            // A client that has reconnected may have received the content at another node. It
+            // counts only if it is lost, so that no receiver is counted as present twice.
+            Stay stay = stay(entry, nowMillis);
+            if (stay.hasLeftWithin(lengthMax)) {
+                surplusByMd5.merge(entry.content.md5(), 1, Integer::sum);
+            } else if (entry.start == Stay.Start.CHANGED && stay.end() != Stay.End.RELEASED) {
+                surplusByMd5.merge(entry.content.md5(), -1, Integer::sum);
+            }
+        }
+        return surplusByMd5.values().stream().anyMatch(surplus -> surplus > 0);
     }
 
     private Stay stay(Entry entry, long nowMillis) {
