@@ -108,6 +108,11 @@ public record ConfigView(
                 : formal.map(Configuration::content);
     }
 
+    /** Returns the md5 of the main version, or {@link ConfigContent#NO_MD5} if there is none. */
+    public static String mainMd5(Optional<ConfigView> view) {
+        return view.map(one -> one.versionMd5(Optional.empty())).orElse(ConfigContent.NO_MD5);
+    }
+
     /**
      * Returns the md5 of {@link #content}, or {@link ConfigContent#NO_MD5} if that version does not
      * exist.

@@ -1,6 +1,5 @@
 package dev.pharos.server.service.review;
 
-import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
@@ -115,23 +114,17 @@ public final class LostReceiversCheck {
         Stay last = harm.lost().getLast();
         boolean isPublished =
                 harm.gray().isEmpty()
-                        ? mainMd5(view).equals(last.content().md5())
+                        ? ConfigView.mainMd5(view).equals(last.content().md5())
                         : view.stream()
                                 .flatMap(one -> one.grays().stream())
                                 .anyMatch(gray -> EffectService.isOf(gray, last.content()));
         return isPublished && effects.runtime().millis() - last.fromMillis() < REPORTED.toMillis();
     }
 
-    private static String mainMd5(Optional<ConfigView> view) {
-        return view.flatMap(ConfigView::formal)
-                .map(one -> one.content().md5())
-                .orElse(ConfigContent.NO_MD5);
-    }
-
     /** Checks the contents that clients get now. A rollback therefore ends the finding. */
     private Stream<Harm> harms(ConfigKey key, Receivers all) {
         Optional<ConfigView> view = configs.view(key);
-        String md5 = mainMd5(view);
+        String md5 = ConfigView.mainMd5(view);
         Optional<Harm> main =
                 all.contents().stream()
                         .filter(one -> one.gray().isEmpty() && one.md5().equals(md5))

@@ -193,11 +193,7 @@ public final class StayLog {
     private boolean hasLostMost(ConfigKey key, Duration lengthMax, long nowMillis) {
         Map<String, Integer> surplusByMd5 = new HashMap<>();
         Optional<ConfigView> view = configs.view(key);
-        surplusByMd5.put(
-                view.flatMap(ConfigView::formal)
-                        .map(one -> one.content().md5())
-                        .orElse(ConfigContent.NO_MD5),
-                0);
+        surplusByMd5.put(ConfigView.mainMd5(view), 0);
         view.ifPresent(one -> one.grays().forEach(it -> surplusByMd5.put(it.content().md5(), 0)));
         for (Entry entry : copyOf(Set.of(key)).entries()) {
             if (entry.start == Stay.Start.STARTED
