@@ -30,7 +30,17 @@ public record ConfigView(
      * @param gray the gray release that matched, or empty if the main version was selected
      */
     public record SelectedVersion(
-            ConfigContent content, Optional<GrayRelease> gray, long modifiedMillis) {}
+            ConfigContent content, Optional<GrayRelease> gray, long modifiedMillis) {
+        public static SelectedVersion of(Configuration main) {
+            return new SelectedVersion(
+                    main.content(), Optional.empty(), main.modified().atMillis());
+        }
+
+        public static SelectedVersion of(GrayRelease gray) {
+            return new SelectedVersion(
+                    gray.content(), Optional.of(gray), gray.modified().atMillis());
+        }
+    }
 
     /**
      * Selects the version that a reader gets. Returns empty if no version applies to the reader.
@@ -38,17 +48,13 @@ public record ConfigView(
     public Optional<SelectedVersion> select(ConfigReader reader) {
         for (GrayRelease gray : grays) {
             if (gray.rule().matches(reader)) {
-                long millis = gray.modified().atMillis();
-                return Optional.of(new SelectedVersion(gray.content(), Optional.of(gray), millis));
+                return Optional.of(SelectedVersion.of(gray));
             }
         }
         if (reader.requiresTag() && reader.tag().isPresent()) {
             return Optional.empty();
         }
-        return formal.map(
-                found ->
-                        new SelectedVersion(
-                                found.content(), Optional.empty(), found.modified().atMillis()));
+        return formal.map(SelectedVersion::of);
     }
 
     /** Returns whether all readers get the same content as before, so that no push is needed. */
@@ -106,11 +112,6 @@ public record ConfigView(
         return gray.isPresent()
                 ? gray(gray.get()).map(GrayRelease::content)
                 : formal.map(Configuration::content);
-    }
-
-    /** Returns the md5 of the main version, or {@link ConfigContent#NO_MD5} if there is none. */
-    public static String mainMd5(Optional<ConfigView> view) {
-        return view.map(one -> one.versionMd5(Optional.empty())).orElse(ConfigContent.NO_MD5);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.review;
 
+import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  * Pharos cannot know why an application has stopped.
  *
  * <p>A node asks the other nodes only if it has lost most of its own receivers of a content. If the
- * cluster has lost most receivers, that is true at one node at least.
+ * cluster has lost most receivers, at least one node has lost most of its own.
  */
 public final class LostReceiversCheck {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -114,17 +115,23 @@ public final class LostReceiversCheck {
         Stay last = harm.lost().getLast();
         boolean isPublished =
                 harm.gray().isEmpty()
-                        ? ConfigView.mainMd5(view).equals(last.content().md5())
+                        ? mainMd5(view).equals(last.content().md5())
                         : view.stream()
                                 .flatMap(one -> one.grays().stream())
                                 .anyMatch(gray -> EffectService.isOf(gray, last.content()));
         return isPublished && effects.runtime().millis() - last.fromMillis() < REPORTED.toMillis();
     }
 
+    private static String mainMd5(Optional<ConfigView> view) {
+        return view.flatMap(ConfigView::formal)
+                .map(one -> one.content().md5())
+                .orElse(ConfigContent.NO_MD5);
+    }
+
     /** Checks the contents that clients get now. A rollback therefore ends the finding. */
     private Stream<Harm> harms(ConfigKey key, Receivers all) {
         Optional<ConfigView> view = configs.view(key);
-        String md5 = ConfigView.mainMd5(view);
+        String md5 = mainMd5(view);
         Optional<Harm> main =
                 all.contents().stream()
                         .filter(one -> one.gray().isEmpty() && one.md5().equals(md5))

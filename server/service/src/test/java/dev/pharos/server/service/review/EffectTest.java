@@ -416,6 +416,45 @@ final class EffectTest {
     }
 
     @Test
+    void reportsARollbackAlthoughEarlierReceiversHaveSurvivedItsContent() {
+        List<App> earlier = fleet.start(6, false);
+        fleet.publish("old");
+        fleet.pass(300);
+        earlier.forEach(App::die);
+        List<App> deployed = fleet.start(6, false);
+        fleet.pass(300);
+        fleet.publish("new");
+        fleet.pass(300);
+
+        fleet.publish("old");
+        deployed.forEach(App::die);
+        fleet.pass(60);
+
+        assertThat(fleet.findings().getFirst().cause()).startsWith("6 of 6 clients");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void reportsAPromotionAlthoughTheGrayClientsSurvive(boolean reconnectsFirst) {
+        List<App> apps = fleet.start(10, false);
+        fleet.publishGray("new", "10.0.0.1,10.0.0.2,10.0.0.3,10.0.0.4,10.0.0.5,10.0.0.6");
+        fleet.pass(300);
+
+        fleet.publish("new");
+        for (App app : apps.subList(6, 10)) {
+            if (reconnectsFirst) {
+                app.leave(Visit.Ending.REDIRECTED);
+                fleet.pass(1);
+                app.reconnect(1);
+            }
+            app.die();
+        }
+        fleet.pass(90);
+
+        assertThat(fleet.findings().getFirst().cause()).startsWith("4 of 4 clients");
+    }
+
+    @Test
     void forgetsTheOldestStaysWithoutBlamingAChange() {
         List<App> apps = fleet.start(2, false);
         fleet.publish("fine");

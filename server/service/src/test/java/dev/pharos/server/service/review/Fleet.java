@@ -218,7 +218,7 @@ final class Fleet {
         return all;
     }
 
-    /** Returns the findings of all nodes. Nodes that report the same finding count once. */
+    /** Returns one finding of each kind that any node reports. */
     List<Finding> findings() {
         Map<FindingKind, Finding> byKind = new LinkedHashMap<>();
         findingsOfNodes.stream()

@@ -170,9 +170,9 @@ public final class StayLog {
     }
 
     /**
-     * For each followed configuration, counts the clients that left this node within {@code time}
-     * and stayed at most {@code lengthMax}. Skips a configuration unless this node has lost most
-     * receivers of one of its current contents in that way.
+     * Counts, for each followed configuration, the clients that left this node during the last
+     * {@code time}, after a stay of at most {@code lengthMax}. Omits a configuration unless most
+     * local receivers of a current content have left that early.
      */
     public Map<ConfigKey, Integer> leftWithin(Duration time, Duration lengthMax) {
         long nowMillis = nowMillis();
@@ -190,26 +190,43 @@ public final class StayLog {
         return counts;
     }
 
+    /** Counts each publication by itself, because a rollback or a promotion repeats a content. */
     private boolean hasLostMost(ConfigKey key, Duration lengthMax, long nowMillis) {
-        Map<String, Integer> surplusByMd5 = new HashMap<>();
-        Optional<ConfigView> view = configs.view(key);
-        surplusByMd5.put(ConfigView.mainMd5(view), 0);
-        view.ifPresent(one -> one.grays().forEach(it -> surplusByMd5.put(it.content().md5(), 0)));
+        Map<Stay.Content, Integer> lostMinusPresent = new HashMap<>();
+        Map<String, Integer> reconnectedAndLostByMd5 = new HashMap<>();
+        for (Stay.Content content : currentContents(key)) {
+            lostMinusPresent.put(content, 0);
+            reconnectedAndLostByMd5.put(content.md5(), 0);
+        }
         for (Entry entry : copyOf(Set.of(key)).entries()) {
-            if (entry.start == Stay.Start.STARTED
-                    || !surplusByMd5.containsKey(entry.content.md5())) {
+            String md5 = entry.content.md5();
+            if (entry.start == Stay.Start.STARTED || !reconnectedAndLostByMd5.containsKey(md5)) {
                 continue;
             }
-            // A client that has reconnected may have received the content at another node. It
-            // counts only if it is lost, so that no receiver is counted as present twice.
             Stay stay = stay(entry, nowMillis);
-            if (stay.hasLeftWithin(lengthMax)) {
-                surplusByMd5.merge(entry.content.md5(), 1, Integer::sum);
-            } else if (entry.start == Stay.Start.CHANGED && stay.end() != Stay.End.RELEASED) {
-                surplusByMd5.merge(entry.content.md5(), -1, Integer::sum);
+            boolean isLost = stay.hasLeftWithin(lengthMax);
+            // This node does not know which publication a reconnected client has received. So the
+            // loss of such a client counts against every publication of that content.
+            if (entry.start == Stay.Start.CONTINUED) {
+                reconnectedAndLostByMd5.merge(md5, isLost ? 1 : 0, Integer::sum);
+            } else if (stay.end() != Stay.End.RELEASED) {
+                lostMinusPresent.merge(entry.content, isLost ? 1 : -1, Integer::sum);
             }
         }
-        return surplusByMd5.values().stream().anyMatch(surplus -> surplus > 0);
+        lostMinusPresent.replaceAll(
+                (content, count) -> count + reconnectedAndLostByMd5.getOrDefault(content.md5(), 0));
+        return lostMinusPresent.values().stream().anyMatch(count -> count > 0);
+    }
+
+    /** Returns the contents of the main version and of all gray releases. */
+    private List<Stay.Content> currentContents(ConfigKey key) {
+        Optional<ConfigView> view = configs.view(key);
+        List<Stay.Content> all = new ArrayList<>();
+        all.add(content(key, view.flatMap(ConfigView::formal).map(SelectedVersion::of)));
+        for (GrayRelease gray : view.map(ConfigView::grays).orElse(List.of())) {
+            all.add(content(key, Optional.of(SelectedVersion.of(gray))));
+        }
+        return all;
     }
 
     private Stay stay(Entry entry, long nowMillis) {
