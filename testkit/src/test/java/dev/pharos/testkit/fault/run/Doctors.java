@@ -36,9 +36,6 @@ final class Doctors {
      */
     private String lasting = "(repeated-elections|instances-not-checked) .*";
 
-    /** Matches the findings that the run's own clients have caused, whatever the fault is. */
-    private final Set<String> ignored = ConcurrentHashMap.newKeySet();
-
     /** The place of the node whose own network namespace runs {@code doctor}. */
     private OptionalInt local = OptionalInt.empty();
 
@@ -73,11 +70,6 @@ final class Doctors {
     /** Accepts a finding from now on, because the product keeps it for a day. */
     void allowFromNowOn(String finding) {
         lasting += "|" + finding;
-    }
-
-    /** Leaves a finding out from now on, so it may also stand above the finding of a fault. */
-    void ignoreFromNowOn(String finding) {
-        ignored.add(finding);
     }
 
     /** Asks one node from its own machine during an action, because its network is too slow. */
@@ -176,7 +168,6 @@ final class Doctors {
                                                 one.text("place").orElseThrow(),
                                                 one.text("summary").orElseThrow(),
                                                 one.isTrue("consequence") ? CONSEQUENCE : ""))
-                .filter(one -> ignored.stream().noneMatch(one::matches))
                 .toList();
     }
 }

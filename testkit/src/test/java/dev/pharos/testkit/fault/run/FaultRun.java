@@ -86,11 +86,9 @@ final class FaultRun implements AutoCloseable {
                     LockHolders holders = new LockHolders(cluster, name, seed)) {
                 suffer(fault, hasDeaths, name, writers);
                 found.addAll(holders.judge(settling));
-                found.addAll(shared.judge(cluster, settling));
+                found.addAll(shared.judge(settling));
                 acknowledged = shared.acknowledged();
             }
-            // The listeners of this round have just ended, right after the last change.
-            doctors.ignoreFromNowOn("receivers-lost .* public/g/" + name + "-.*");
             found.addAll(Loops.awaitNone(settling, () -> writers.lost(setAside)));
             found.addAll(writers.falseAbsences());
             if (fault.isSlowness()) {
@@ -159,7 +157,7 @@ final class FaultRun implements AutoCloseable {
 
     private void inject(FaultKind fault, int leader, boolean hasDeaths) throws IOException {
         Random victims = new Random(random.nextLong());
-        lists.beginFault(fault.reach());
+        lists.beginFault(fault.reach(), Instant.now());
         var dying =
                 CompletableFuture.runAsync(
                         () -> {

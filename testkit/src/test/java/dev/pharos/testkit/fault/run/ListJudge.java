@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * </ol>
  *
  * <p>The Java client 1.4 waits 50 s for a paused node, and is as silent as a dead provider in that
- * time. The first promise wins, so a long pause may hide such a provider as a partition does.
+ * time. Removing dead providers has priority, so a long pause may hide a living one.
  *
  * <p>A list contains only the healthy instances. Its time is the start of its request, so a slow
  * answer never counts as a late removal. Any thread may call the judge.
@@ -35,6 +35,9 @@ final class ListJudge {
     /** The time in which a node must correct its lists after it has regained contact. */
     private static final Duration CATCH_UP = Duration.ofSeconds(20);
 
+    /** A paused node may hide an HTTP client only after this time. */
+    private static final Duration LONG_PAUSE = Duration.ofSeconds(30);
+
     private final Map<String, Map<String, Instant>> livingSinceByService = new HashMap<>();
     private final Map<String, Dead> deadByAddress = new LinkedHashMap<>();
     private final Map<String, Instant> lastSilenceByNode = new HashMap<>();
@@ -45,6 +48,7 @@ final class ListJudge {
 
     private Fault fault = new Fault(Reach.NONE, Instant.EPOCH);
     private Instant mayHideUntil = Instant.EPOCH;
+    private Instant mayHideHttpClientsFrom = Instant.EPOCH;
     private Instant mayHideHttpClientsUntil = Instant.EPOCH;
 
     private static final class Fault {
@@ -107,11 +111,12 @@ final class ListJudge {
     /** The facts about a provider that decide how soon it must leave after its death. */
     record Provider(String service, String address, boolean usesGrpc, boolean usesProxy) {}
 
-    synchronized void beginFault(Reach reach) {
+    synchronized void beginFault(Reach reach, Instant now) {
         fault = new Fault(reach, Instant.MAX.minus(WITH_FAILED_NODE));
         if (reach == Reach.PARTITION) {
             mayHideUntil = Instant.MAX;
         } else if (reach == Reach.PAUSED_NODE) {
+            mayHideHttpClientsFrom = now.plus(LONG_PAUSE);
             mayHideHttpClientsUntil = Instant.MAX;
         }
     }
@@ -214,7 +219,9 @@ final class ListJudge {
 
     private boolean mayHide(String address, Instant time) {
         return !time.isAfter(mayHideUntil)
-                || (httpClients.contains(address) && !time.isAfter(mayHideHttpClientsUntil));
+                || (httpClients.contains(address)
+                        && time.isAfter(mayHideHttpClientsFrom)
+                        && !time.isAfter(mayHideHttpClientsUntil));
     }
 
     private void report(Promise promise, String reader, Object subject, String text) {

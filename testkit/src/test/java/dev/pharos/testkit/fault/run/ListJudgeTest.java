@@ -42,10 +42,10 @@ final class ListJudgeTest {
     })
     void aDeadProviderMustLeaveInTime(
             Reach reach, int repair, Death death, boolean grpc, boolean proxy, int limit) {
-        judge.beginFault(reach);
+        judge.beginFault(reach, at(0));
         judge.died(new ListJudge.Provider(SERVICE, "dead", grpc, proxy), death, at(0));
         judge.endFault(at(repair));
-        judge.beginFault(Reach.PARTITION); // a later fault changes no deadline
+        judge.beginFault(Reach.PARTITION, at(0)); // a later fault changes no deadline
 
         assertThat(check(WITH_DEAD, limit)).isEmpty();
         assertThat(check(LIVING, limit + 1)).isEmpty();
@@ -54,7 +54,7 @@ final class ListJudgeTest {
 
     @Test
     void aNodeThatHasNotAnsweredGetsTimeToCatchUp() {
-        judge.beginFault(Reach.NODE);
+        judge.beginFault(Reach.NODE, at(0));
         judge.died(new ListJudge.Provider(SERVICE, "dead", true, false), Death.KILLED, at(0));
         judge.silent(NODE, at(70));
 
@@ -65,7 +65,7 @@ final class ListJudgeTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PARTITION")
     void otherFaultsMayHideNoProvider(Reach reach) {
-        judge.beginFault(reach);
+        judge.beginFault(reach, at(0));
 
         assertThat(check(Set.of("a", "b", "c", "d", "e"), 1))
                 .containsExactly(Promise.LIVE_INSTANCES_STAY);
@@ -73,7 +73,7 @@ final class ListJudgeTest {
 
     @Test
     void aPartitionMayHideTwoThirdsUntilTheNodesHaveCaughtUp() {
-        judge.beginFault(Reach.PARTITION);
+        judge.beginFault(Reach.PARTITION, at(0));
         assertThat(check(Set.of("a", "b"), 1)).isEmpty();
         assertThat(check(Set.of("a"), 2)).containsExactly(Promise.LIVE_INSTANCES_STAY);
         assertThat(check(Set.of(), 3)).contains(Promise.NO_EMPTY_SERVICE);
@@ -86,7 +86,8 @@ final class ListJudgeTest {
     @Test
     void aLongPauseMayHideOnlyAnHttpClientUntilTheNodesHaveCaughtUp() {
         judge.expect(new ListJudge.Provider(SERVICE, "http", false, true), at(0));
-        judge.beginFault(Reach.PAUSED_NODE);
+        judge.beginFault(Reach.PAUSED_NODE, at(0));
+        assertThat(check(LIVING, 30)).containsExactly(Promise.LIVE_INSTANCES_STAY);
         assertThat(check(LIVING, 60)).isEmpty();
         assertThat(check(Set.of("a", "b", "c", "d", "e", "http"), 61))
                 .containsExactly(Promise.LIVE_INSTANCES_STAY);

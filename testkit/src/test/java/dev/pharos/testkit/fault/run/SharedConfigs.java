@@ -18,11 +18,14 @@ final class SharedConfigs implements AutoCloseable {
     private static final int WRITERS = 3;
     private static final int LISTENERS = 2;
     private static final String STRONG_READ = "/v1/cs/configs?consistency=strong&group=g&dataId=";
+    private static final String REPLACE = "/v1/cs/configs?content=ended&group=g&dataId=";
 
+    private final FaultCluster cluster;
     private final CompareAndSetWriters writers;
     private final LongPollListeners listeners;
 
     SharedConfigs(FaultCluster cluster, String name, long seed) {
+        this.cluster = cluster;
         this.writers = new CompareAndSetWriters(cluster.nodes(), name + "-", KEYS);
         this.listeners = new LongPollListeners(cluster.nodes());
         writers.start(WRITERS, seed);
@@ -36,7 +39,7 @@ final class SharedConfigs implements AutoCloseable {
     /**
      * Stops the writers, gives the listeners time to get the last value, and judges both histories.
      */
-    List<Promise.Violation> judge(FaultCluster cluster, Duration time) throws InterruptedException {
+    List<Promise.Violation> judge(Duration time) throws InterruptedException {
         List<Promise.Violation> found = new ArrayList<>();
         for (LinearizabilityChecker history : writers.checkers()) {
             long began = System.nanoTime();
@@ -73,9 +76,19 @@ final class SharedConfigs implements AutoCloseable {
         return found;
     }
 
+    /**
+     * Ends the clients, and then replaces the last values. The listeners have ended just after they
+     * got those values, so the nodes would rightly report {@code receivers-lost} for them.
+     */
     @Override
     public void close() {
         listeners.close();
         writers.close();
+        for (String key : writers.keys()) {
+            await().pollDelay(Duration.ZERO)
+                    .until(
+                            () -> cluster.http().send(cluster.node(0), "POST", REPLACE + key),
+                            Http.Answer::isOk);
+        }
     }
 }
