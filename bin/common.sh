@@ -354,8 +354,8 @@ snapshot_bytes() {
 }
 
 # Prints the initial heap size: 64 MB plus four times the snapshot, up to the JVM's default maximum.
-# G1 would fill a larger heap with garbage, and would mark a smaller heap again and again during the
-# start. Prints nothing if the user has set a size, or if the maximum is below 256 MB.
+# With a larger heap, G1 would keep more garbage. With a smaller heap, G1 would run many marking cycles
+# during the start. Prints nothing if the user has set a size, or if the maximum is below 256 MB.
 initial_heap_flag() {
     [ -z "${JVM_XMS:-}${JVM_XMX:-}${JVM_XMN:-}" ] && [ "$(addresses)" = unlimited ] || return 0
     case "$(said_to_jvm) ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in

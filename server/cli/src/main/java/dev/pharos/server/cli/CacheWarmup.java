@@ -114,7 +114,10 @@ final class CacheWarmup {
     private void operate(int port, String path, Map<String, String> form) throws IOException {
         NodeClient.Response response = node(port).post("/v3/admin/core" + path, form);
         if (!response.isSuccess()) {
-            LOG.warn("the recording lacks the step {}: {}", path, response.body());
+            LOG.warn(
+                    "the warm-up request {} failed, so the class cache may be incomplete: {}",
+                    path,
+                    response.body());
         }
     }
 

@@ -343,7 +343,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             noteMembers();
         }
         RaftMember own = member().orElseThrow();
-        // A single member leads already, and JRaft would apply the short limit to a joining node.
+        // A single member is already the leader. With the short timeout, JRaft would give a
+        // joining node too little time to catch up.
         if (own.voters().size() > 1) {
             electionTimeout.started(
                     own.termAtStart(), clusterParts.orElseThrow().transport()::hasHeardLeader);

@@ -203,7 +203,7 @@ public final class InProcessNetworks implements AutoCloseable {
                                     });
         }
 
-        /** Fails the open requests, as a connection does that ends. */
+        /** Fails the open requests, as a closed connection would. */
         private void close() {
             incoming.values().forEach(ExecutorService::shutdownNow);
             var gone = new UnreachableException(self + " has gone");
