@@ -230,6 +230,11 @@ said_to_jvm() {
     say "${PHAROS_JAVA_OPTS:-} ${CUSTOM_NACOS_MEMORY:-} ${JAVA_OPT:-} ${JAVA_OPTS:-} ${JAVA_OPT_EXT:-}"
 }
 
+# Prints the options that every JVM reads by itself. The command line overrides most of them.
+said_to_every_jvm() {
+    say "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
+}
+
 # Prints each word of the input on its own line. Quotes group words as they do for Java, and are kept.
 split_words() { LC_ALL=C grep -oE "([^[:space:]\"']|\"[^\"]*\"|'[^']*')+" || :; }
 
@@ -279,7 +284,7 @@ memory_flags() {
     say "${JVM_XMS:+-Xms$JVM_XMS} ${JVM_XMN:+-Xmn$JVM_XMN} ${JVM_MS:+-XX:MetaspaceSize=$JVM_MS}" \
         "${JVM_MMS:+-XX:MaxMetaspaceSize=$JVM_MMS}"
     case $(said_to_jvm) in
-        *-Xmx* | *-XX:MaxRAMPercentage*) return ;;
+        *-Xmx* | *-XX:MaxHeapSize* | *-XX:MaxRAMPercentage*) return ;;
     esac
     least=$first
     [ "$(kilobytes "$first")" -gt 256000 ] || least=256m
@@ -290,6 +295,9 @@ memory_flags() {
         [ -n "$first${JVM_XMN:-}" ] || [ "$(kilobytes "$most")" -lt 32000 ] || say -Xms32m -XX:NewSize=21m
         say "-Xmx$most"
     else
+        case $(said_to_every_jvm) in
+            *-Xmx* | *-XX:MaxHeapSize*) return ;;
+        esac
         [ -n "$first" ] || say -XX:MinHeapSize=32m
         say "-XX:InitialHeapSize=$least"
     fi
@@ -321,8 +329,7 @@ kilobytes() {
 # short in larger heaps. Both return memory to the system when an idle node requests a collection, the
 # serial one at once.
 collector_flag() {
-    if split_options "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" |
-        grep -q -e '-XX:+Use.*GC$'; then
+    if split_options "$(said_to_every_jvm)" | grep -q -e '-XX:+Use.*GC$'; then
         return
     fi
     limit=
@@ -358,7 +365,7 @@ snapshot_bytes() {
 # during the start. Prints nothing if the user has set a size, or if the maximum is below 256 MB.
 initial_heap_flag() {
     [ -z "${JVM_XMS:-}${JVM_XMX:-}${JVM_XMN:-}" ] && [ "$(addresses)" = unlimited ] || return 0
-    case "$(said_to_jvm) ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+    case "$(said_to_jvm) $(said_to_every_jvm)" in
         *-Xm[nsx]* | *RAM* | *NewSize* | *HeapSize* | *@* | *VMOptionsFile*) return ;;
     esac
     allowed=$("$JAVA_HOME/bin/java" -XX:-UsePerfData -XX:+PrintCommandLineFlags -version 2>/dev/null |
@@ -469,7 +476,7 @@ run_java() {
 # archive. Without any JVM flags the heap is large enough.
 takes_archive() {
     # shellcheck disable=SC2086
-    [ -z "${JVM_XMS:-}${JVM_XMX:-}${JVM_XMN:-}$(said_to_jvm | tr -d ' ')" ] ||
+    [ -z "${JVM_XMS:-}${JVM_XMX:-}${JVM_XMN:-}$(said_to_jvm | tr -d ' ')$(said_to_every_jvm | tr -d ' ')" ] ||
         "$JAVA_HOME/bin/java" "-XX:AOTCache=$archive" -cp "$classpath" $ANY_CPU $flags -version \
             >/dev/null 2>&1
 }
@@ -604,7 +611,7 @@ explain_failure() {
             "Java in {java_home} (too-little-memory; remedy: give this machine or container more memory, or lower" \
             "JVM_XMX)" -- java_home "$JAVA_HOME")
     elif grep -q 'Could not create the Java Virtual Machine\|during initialization of VM' "$said"; then
-        cause=$(grep -v '^Error\|^JAVA_HOME' "$said" | head -n 1)
+        cause=$(grep -v '^Error\|^JAVA_HOME\|Picked up ' "$said" | head -n 1)
         because=$(phrase "the Java in {java_home} does not start: {cause} (check the flags in JVM_XMX, JAVA_OPT," \
             "PHAROS_JAVA_OPTS and similar variables)" -- java_home "$JAVA_HOME" cause "$cause")
     elif grep -q 'Exception\|Error' "$said"; then

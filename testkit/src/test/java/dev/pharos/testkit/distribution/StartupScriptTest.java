@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how {@code startup.sh} combines flags, variables and files before it starts a node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -220,6 +222,15 @@ final class StartupScriptTest {
 
         assertThat(start(Map.of(), "-m", "standalone").status()).isZero();
         assertThat(commandLine()).contains("-XX:InitialHeapSize=76m");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"JAVA_TOOL_OPTIONS, -Xmx128m", "PHAROS_JAVA_OPTS, -XX:MaxHeapSize=128m"})
+    void startsWithASmallMaximumHeapInAnyForm(String variable, String option) throws Exception {
+        ProcessResult started = start(Map.of(variable, option), "-m", "standalone");
+
+        assertThat(started.status()).as(started.text()).isZero();
+        assertThat(commandLine()).doesNotContain("-XX:InitialHeapSize");
     }
 
     @Test
