@@ -131,7 +131,9 @@ public final class MemoryGauge {
                         .with("used", format(used() + inProgress.get()))
                         .with("limit", format(limit()))
                         .with("key", kind.key()),
-                new Phrase("remove unused data, or give the node a larger heap"));
+                new Phrase(
+                        "remove unused data, or give the node a larger heap. In a cluster, the"
+                                + " member with the smallest heap sets the limit, even while it is down"));
     }
 
     /** Warns the operator while the memory is nearly full, and withdraws the warning afterwards. */
