@@ -162,10 +162,20 @@ final class ClientActivity {
         return nowNanos - heardNanos > patienceNanos;
     }
 
+    /**
+     * Returns whether the client is interrupted, or has not returned to its usual messages since an
+     * interruption. The first messages after an interruption prove nothing. They may have waited in
+     * a buffer, and a client answers a liveness check even while it looks for another node.
+     */
+    private boolean mayBeReconnecting(long nowNanos) {
+        return isInterrupted(nowNanos) || heardNanos - interruptedNanos < CONSEQUENCE;
+    }
+
     /** Classifies a close that the client or a proxy has made. */
     ConnectionEnd classifyClose(long nowNanos) {
         boolean isOrderly = nowNanos - goodbyeNanos < CONSEQUENCE;
-        if (nowNanos - interruptedNanos < CONSEQUENCE || (isOrderly && isInterrupted(nowNanos))) {
+        if (nowNanos - interruptedNanos < CONSEQUENCE
+                || (isOrderly && mayBeReconnecting(nowNanos))) {
             return ConnectionEnd.REPLACED;
         }
         return isOrderly ? ConnectionEnd.ORDERLY : ConnectionEnd.BROKEN;

@@ -6,6 +6,8 @@ import dev.pharos.core.naming.ConnectionEnd;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ClientActivityTest {
     private final ClientActivity activity = new ClientActivity(Duration.ofSeconds(20), 0);
@@ -76,6 +78,30 @@ final class ClientActivityTest {
         checksAt(5, 10, 55, 55);
         activity.recordGoodbye(second(56));
         assertThat(activity.classifyClose(second(56))).isEqualTo(ConnectionEnd.REPLACED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void takesALateCloseForAReconnectUntilTheClientUsesTheConnectionAgain(boolean hasChecked) {
+        activity.recordRequest(hasChecked, second(5));
+        activity.recordMessage(second(75));
+        activity.recordMessage(second(77));
+
+        for (int at = 77; at < 120; at++) {
+            activity.recordGoodbye(second(at));
+            assertThat(activity.classifyClose(second(at)))
+                    .as("a close at second %d", at)
+                    .isEqualTo(ConnectionEnd.REPLACED);
+        }
+    }
+
+    @Test
+    void noticesAKillAndAShutdownOfAClientThatHasStayedAfterAnInterruption() {
+        checksAt(5, 75, 80);
+        assertThat(activity.classifyClose(second(85))).isEqualTo(ConnectionEnd.BROKEN);
+        checksAt(85);
+        activity.recordGoodbye(second(86));
+        assertThat(activity.classifyClose(second(86))).isEqualTo(ConnectionEnd.ORDERLY);
     }
 
     @Test
