@@ -133,7 +133,8 @@ public final class MemoryGauge {
                         .with("key", kind.key()),
                 new Phrase(
                         "remove unused data, or give the node a larger heap. In a cluster, the"
-                                + " member with the smallest heap sets the limit, even while it is down"));
+                                + " member with the smallest heap sets the limit, even while it is"
+                                + " down"));
     }
 
     /** Warns the operator while the memory is nearly full, and withdraws the warning afterwards. */
