@@ -1,6 +1,7 @@
 package dev.pharos.testkit.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,6 +35,19 @@ public final class ConfigClient implements AutoCloseable {
     public ConfigClient load() {
         Matcher found = MD5.matcher(connection.ask("ConfigQueryRequest", "{" + key + "}"));
         return listen(found.find() ? found.group(1) : "");
+    }
+
+    /**
+     * Fetches the content after the first notification, as an official client does. If a client
+     * without a content fetches earlier, the node takes it for a client that is starting.
+     */
+    public ConfigClient receiveChange() {
+        await().pollInSameThread()
+                .untilAsserted(
+                        () ->
+                                assertThat(connection.pushed())
+                                        .anyMatch(push -> push.contains("ConfigChangeNotify")));
+        return load();
     }
 
     /** Listens without a fetch, as a client does after a reconnect. */

@@ -23,8 +23,8 @@ record EffectSteps(Api api, Model model, Choices choose) {
                     .send()
                     .expect(true);
             model.publish(key, new Model.Version(content, "text", "", "", "", "", Caller.SERVER));
-            staying.load();
-            leaving.load().close();
+            staying.receiveChange();
+            leaving.receiveChange().close();
             await().pollInSameThread()
                     .untilAsserted(
                             () -> {

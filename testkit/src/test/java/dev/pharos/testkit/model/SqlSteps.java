@@ -185,7 +185,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
     String changeNamespace() {
         Space space = new Space(choose.of("By SQL", "By hand"), "", false);
         if (model.namespaces.remove("dev") != null) {
-            database.run("DELETE FROM tenant_info");
+            database.run("DELETE FROM tenant_info WHERE tenant_id = 'dev'");
             return "SQL deletes the namespace";
         }
         String time = store == Store.POSTGRESQL_OFFICIAL ? "NOW()" : "1";
