@@ -75,21 +75,25 @@ final class DemoTest {
         tellsTheStory();
     }
 
-    /** Proves that the consumers notice what the registry does while the providers are cut off. */
+    /**
+     * Proves that the consumers notice what the registry does while the providers are cut off. The
+     * key for the cut is pressed before the shop has opened.
+     */
     @Test
     @Tag("all")
     void failsCallsWithoutTheProtection() throws Exception {
         int port = FreePorts.forNodes(3);
         Path output = temp.resolve("output");
         Process demo = start(port, output, "--no-protection");
-        try (Curl node = new Curl("127.0.0.1:" + port)) {
+        try {
+            demo.outputWriter().append('c').flush();
             awaitStart(demo, output);
-            press(demo, output, "", "calls: [1-9]\\d+ ok, 0 failed");
-            await().until(() -> node.healthyInstances("payments"), seen -> seen.contains("port"));
 
-            press(demo, output, "c", "providers cut off");
-
+            press(demo, output, "", "providers cut off . calls: [1-9]\\d* ok, 0 failed");
             press(demo, output, "", "8 cut off, 0 kept . calls: \\d+ ok, [1-9]\\d* failed");
+
+            String succeeded = press(demo, output, "", "calls: \\d+ ok");
+            press(demo, output, "r", "3/3 nodes . (?!" + succeeded + ")calls");
         } finally {
             demo.destroy();
             demo.waitFor();

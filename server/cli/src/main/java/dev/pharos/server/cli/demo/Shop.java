@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -29,6 +31,7 @@ import java.util.concurrent.locks.LockSupport;
 record Shop(String app, String machine, Map<String, Callee> callees, ServerSocket server) {
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final Duration CALL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration OPENING_MAX = Duration.ofSeconds(30);
 
     /** The timeout of requests to the registry, which is the default of the Java client. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -50,12 +53,14 @@ record Shop(String app, String machine, Map<String, Callee> callees, ServerSocke
     }
 
     /**
-     * Runs two processes of each application until the JVM ends.
+     * Runs two processes of each application until the JVM ends. Waits until they have registered,
+     * because an earlier cut would leave the shop without providers and calls.
      *
      * @param grpcPorts the ports at which the consumers reach the nodes without a relay
      */
     static void open(List<Relay> nodes, List<Integer> grpcPorts, Callee.Counts counts)
-            throws IOException {
+            throws IOException, InterruptedException {
+        var unregistered = new CountDownLatch(PROVIDERS);
         for (int number = 0; number < PROVIDERS; number++) {
             List<String> names = CommaList.parse(APPS.get(number / 2));
             String machine = Machines.ip(number + 1);
@@ -66,19 +71,24 @@ record Shop(String app, String machine, Map<String, Callee> callees, ServerSocke
             int first = number;
             Thread.startVirtualThread(shop::answerCalls);
             Thread.startVirtualThread(shop::makeCalls);
-            Thread.startVirtualThread(() -> shop.run(nodes, first));
+            Thread.startVirtualThread(() -> shop.run(nodes, first, unregistered));
             if (!callees.isEmpty()) {
                 Thread.startVirtualThread(() -> shop.pollLists(grpcPorts, first));
             }
         }
+        // If the nodes have failed, the demo goes on, so that its status line shows the failure.
+        var _ = unregistered.await(OPENING_MAX.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private void run(List<Relay> nodes, int first) {
+    private void run(List<Relay> nodes, int first, CountDownLatch unregistered) {
         Optional<SampleConnection> previous = Optional.empty();
         for (int next = first; ; next++) {
             int port = nodes.get(next % nodes.size()).port();
             var node = new SampleConnection(port, app, machine, TIMEOUT, this::receive);
             if (register(node)) {
+                if (previous.isEmpty()) {
+                    unregistered.countDown();
+                }
                 // Like the Java client, the shop keeps a failed connection until it has a new
                 // connection.
                 previous.ifPresent(SampleConnection::close);
