@@ -20,11 +20,13 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class Line implements AutoCloseable {
     private static final int GRPC_OFFSET = 1000;
+    private static final int BUFFER_BYTES = 16_384;
 
     private final List<String> addresses = new ArrayList<>();
     private final Set<Closeable> connections = ConcurrentHashMap.newKeySet();
     private final List<ServerSocket> listeners = new ArrayList<>();
     private volatile boolean isCut;
+    private volatile boolean isSilent;
 
     /** Starts forwarding to the nodes of a server, each given as {@code HOST:PORT}. */
     Line(String... targets) throws IOException {
@@ -52,10 +54,16 @@ final class Line implements AutoCloseable {
         return String.join(",", addresses);
     }
 
+    /** Drops all data until {@link #cut}, and keeps the connections open. */
+    void fallSilent() {
+        isSilent = true;
+    }
+
     /** Closes all connections, and closes new connections at once until {@link #repair}. */
     void cut() {
         isCut = true;
         connections.forEach(this::close);
+        isSilent = false;
     }
 
     void repair() {
@@ -93,8 +101,14 @@ final class Line implements AutoCloseable {
     }
 
     private void pass(Socket from, Socket to) {
+        byte[] buffer = new byte[BUFFER_BYTES];
         try {
-            from.getInputStream().transferTo(to.getOutputStream());
+            int count;
+            while ((count = from.getInputStream().read(buffer)) >= 0) {
+                if (!isSilent) {
+                    to.getOutputStream().write(buffer, 0, count);
+                }
+            }
         } catch (IOException _) {
             // One end has closed the connection.
         }

@@ -213,15 +213,21 @@ final class LinkEditsTest {
             own.here.register("billing", 83, "", "ephemeral", "false");
             own.here.register("billing", 84, "", "ephemeral", "false");
             own.here.register("late", 81);
+            own.here.register("unlisted", 81, "", "ephemeral", "false");
             own.link();
             own.there.awaitPorts("late", "81 from pharos");
             own.there.awaitPorts("billing", "83 from pharos", "84 from pharos");
-            own.line.cut();
+            own.there.awaitPorts("unlisted", "81 from pharos");
+            // After a cut, the other side would drop the copies before all of them are edited.
+            own.line.fallSilent();
             own.there.instance("PUT", "late", 81, "enabled", "false");
             own.there.instance("PUT", "billing", 83, "enabled", "false");
             own.there.instance("PUT", "billing", 84, "enabled", "false");
             own.there.instance("PUT", "billing", 84, "enabled", "true", "weight", "7");
             own.there.deregister("billing", 84);
+            own.line.cut();
+            own.there.awaitPorts("unlisted");
+            own.there.instance("PUT", "unlisted", 81, "enabled", "false");
             own.here.register("leaves", 81);
             own.here.instance("PATCH", "leaves", 81, "weight", "5");
             // Release 0.5.0 has stored the edit of a copy in this form.
@@ -255,6 +261,8 @@ final class LinkEditsTest {
             }
             awaitValues(own.here, "upgraded", "1.0 false");
             awaitValues(own.there, "upgraded", "1.0 true");
+            awaitValues(own.there, "unlisted", "1.0 false");
+            awaitValues(own.here, "unlisted", "1.0 true");
         }
     }
 
