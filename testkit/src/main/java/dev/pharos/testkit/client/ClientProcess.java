@@ -295,6 +295,11 @@ public final class ClientProcess implements AutoCloseable {
         Signals.freeze(process.pid());
     }
 
+    /** Resumes the process after {@link #freeze}. */
+    void thaw() {
+        Signals.send("-CONT", process.pid());
+    }
+
     /** Asks the client to close, and waits for its end. Fails: after a minute. */
     void exit() {
         commands.println(EXIT);
