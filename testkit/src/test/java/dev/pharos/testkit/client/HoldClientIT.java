@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,7 +105,7 @@ final class HoldClientIT {
             // Python 3.2 wraps its snapshot in a tuple.
             assertThat(read(sdk)).as("the snapshot of " + sdk.title()).contains(CONTENT + "0");
         }
-        await().pollDelay(OBSERVED).until(() -> true);
+        RealTime.pass(OBSERVED);
         assertThat(requests(first) - before)
                 .as("requests")
                 .isBetween(1.0, 1.0 * sdks.size() * REQUESTS_PER_CLIENT_MAX);

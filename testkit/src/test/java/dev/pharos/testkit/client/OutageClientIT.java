@@ -1,7 +1,6 @@
 package dev.pharos.testkit.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pharos.testkit.cluster.NginxProxy;
@@ -10,6 +9,7 @@ import dev.pharos.testkit.cluster.NodeNetwork;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.machine.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -190,7 +190,7 @@ final class OutageClientIT {
     private void judge(String name, int required, Runnable fault) {
         System.out.println(Instant.now() + " " + name);
         fault.run();
-        pass(RECOVERY);
+        RealTime.pass(RECOVERY);
         List<String> found = new ArrayList<>();
         consumers.forEach(
                 (example, consumer) -> {
@@ -213,19 +213,19 @@ final class OutageClientIT {
 
     private static void restart(List<NginxProxy> proxies) {
         proxies.forEach(NginxProxy::kill);
-        pass(RESTART);
+        RealTime.pass(RESTART);
         proxies.forEach(NginxProxy::restart);
     }
 
     private static void hang(List<NginxProxy> proxies) {
         proxies.forEach(NginxProxy::freeze);
-        pass(HANG);
+        RealTime.pass(HANG);
         proxies.forEach(NginxProxy::thaw);
     }
 
     private void pauseNodes() {
         cluster.nodes().forEach(NodeProcess::freeze);
-        pass(HANG);
+        RealTime.pass(HANG);
         cluster.nodes().forEach(NodeProcess::thaw);
     }
 
@@ -237,11 +237,7 @@ final class OutageClientIT {
                 network.cut(other, leader);
             }
         }
-        pass(CUT);
+        RealTime.pass(CUT);
         network.heal();
-    }
-
-    private static void pass(Duration time) {
-        await().pollDelay(time).forever().until(() -> true);
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.pharos.testkit.client.TroubledNode.Trouble;
 import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.machine.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -153,7 +154,7 @@ final class RefusalsClientIT {
         long startNanos = System.nanoTime();
         double before = node.metric(refused);
         assertThat(before).as("refusals so far").isPositive();
-        await().pollDelay(Duration.ofSeconds(5)).until(() -> true);
+        RealTime.pass(Duration.ofSeconds(5));
         double rate = (node.metric(refused) - before) * 1e9 / (System.nanoTime() - startNanos);
         System.out.printf("%s: %.0f refusals per second%n", trouble, rate);
         return rate;

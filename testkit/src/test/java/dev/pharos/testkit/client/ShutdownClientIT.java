@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeNetwork;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.machine.RealTime;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -46,9 +47,9 @@ final class ShutdownClientIT {
                             ClientWorkspace.at(node.address(), FOLDER, "provider"))) {
                 provider.call("open", "what", "naming");
                 provider.call("register", "service", SERVICE, "ip", ip, "port", "8080");
-                pass(FIRST_CHECK);
+                RealTime.pass(FIRST_CHECK);
                 provider.freeze();
-                pass(INTERRUPTION);
+                RealTime.pass(INTERRUPTION);
                 provider.thaw();
                 assertThat(node.curl().instances(SERVICE)).contains(ip);
                 long beforeNanos = System.nanoTime();
@@ -63,9 +64,5 @@ final class ShutdownClientIT {
                         .isGreaterThan(TIME_TO_RETURN);
             }
         }
-    }
-
-    private static void pass(Duration time) {
-        await().pollDelay(time).forever().until(() -> true);
     }
 }

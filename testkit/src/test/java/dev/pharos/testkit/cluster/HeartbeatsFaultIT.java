@@ -7,6 +7,7 @@ import dev.pharos.testkit.client.ClientProcess;
 import dev.pharos.testkit.client.ClientRelease;
 import dev.pharos.testkit.client.ClientWorkspace;
 import dev.pharos.testkit.client.GrpcTestClient;
+import dev.pharos.testkit.machine.RealTime;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -171,7 +172,7 @@ final class HeartbeatsFaultIT {
         GrpcTestClient next = connect(nodes.getLast());
         register(first);
         first.close();
-        await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
+        RealTime.pass(Duration.ofSeconds(2));
         register(next);
     }
 

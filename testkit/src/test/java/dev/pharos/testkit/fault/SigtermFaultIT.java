@@ -7,6 +7,7 @@ import dev.pharos.testkit.client.GrpcTestClient;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.TestHttp;
+import dev.pharos.testkit.machine.RealTime;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -153,7 +154,7 @@ final class SigtermFaultIT {
             assertThat(read.begin()).isEqualTo('H');
 
             CompletableFuture<Integer> code = terminate();
-            await().pollDelay(READS_LATE).until(() -> true);
+            RealTime.pass(READS_LATE);
             String rest = readToTheEnd(read);
             assertThat(rest.length()).isGreaterThan(LONG);
             assertThat(code.join()).isZero();

@@ -4,6 +4,7 @@ import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue;
+import dev.pharos.testkit.machine.RealTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +110,7 @@ final class Doctors {
         boolean isNamed = false;
         Duration passed = Duration.ZERO;
         while (!isNamed || passed.compareTo(least) < 0) {
-            Loops.pass(PAUSE);
+            RealTime.pass(PAUSE);
             List<String> findings = ask(node);
             passed = Duration.ofNanos(System.nanoTime() - start);
             if (!isNamed && passed.compareTo(NAMED_WITHIN) > 0) {
@@ -137,7 +138,7 @@ final class Doctors {
                         settling,
                         () -> cluster.nodes().stream().flatMap(this::remaining).toList()));
         // The last status report of a node can still have a finding that has just ended.
-        Loops.pass(REPORT_DELAY);
+        RealTime.pass(REPORT_DELAY);
         return all;
     }
 

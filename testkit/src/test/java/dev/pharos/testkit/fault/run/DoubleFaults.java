@@ -6,6 +6,7 @@ import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.fault.FaultyDisk;
 import dev.pharos.testkit.fault.run.Doctors.Expected;
 import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,9 +88,9 @@ record DoubleFaults(Faults faults) {
         Folders.emptied(faults.cluster().disk(replaced).folder().resolve("data"));
         var joining =
                 CompletableFuture.runAsync(node(replaced)::restart, Thread::startVirtualThread);
-        Loops.pass(Duration.ofMillis(faults.random().nextLong(JOINING.toMillis())));
+        RealTime.pass(Duration.ofMillis(faults.random().nextLong(JOINING.toMillis())));
         node(leader).kill();
-        Loops.pass(Faults.BRIEF);
+        RealTime.pass(Faults.BRIEF);
         node(leader).restart();
         joining.join();
     }
@@ -100,7 +101,7 @@ record DoubleFaults(Faults faults) {
         faults.watchDatabase(Faults.BRIEF, "database-unreachable .*", Faults.INTERRUPTED);
         node(place).stop();
         var starting = CompletableFuture.runAsync(node(place)::restart, Thread::startVirtualThread);
-        Loops.pass(JOINING);
+        RealTime.pass(JOINING);
         faults.cluster().database().restart();
         starting.join();
     }

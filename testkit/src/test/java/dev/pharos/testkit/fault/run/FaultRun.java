@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.machine.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -162,7 +163,7 @@ final class FaultRun implements AutoCloseable {
                 CompletableFuture.runAsync(
                         () -> {
                             if (hasDeaths) {
-                                Loops.pass(DEATH_DELAY);
+                                RealTime.pass(DEATH_DELAY);
                                 providers.loseSome(victims);
                             }
                         },

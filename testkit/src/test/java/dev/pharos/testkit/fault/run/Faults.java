@@ -12,6 +12,7 @@ import dev.pharos.testkit.fault.run.Doctors.Expected;
 import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue;
 import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,19 +121,19 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
                 cluster.providersProxy().kill();
                 watchLostProviders();
                 cluster.providersProxy().restart();
-                Loops.pass(RECONNECT);
+                RealTime.pass(RECONNECT);
             }
             case LONG_SUSPEND_PROVIDERS_PROXY -> suspendProxies(List.of(cluster.providersProxy()));
             case LONG_SUSPEND_PROXIES -> suspendProxies(cluster.proxies());
             case LONG_SUSPEND -> suspend(victim, BEYOND_GRACE);
             case LONG_SUSPEND_ALL -> {
                 cluster.nodes().forEach(NodeProcess::freeze);
-                Loops.pass(BEYOND_GRACE);
+                RealTime.pass(BEYOND_GRACE);
                 cluster.nodes().forEach(NodeProcess::thaw);
-                Loops.pass(RECONNECT);
+                RealTime.pass(RECONNECT);
             }
             case LONG_CUT -> isolate(victim, true, true, BEYOND_GRACE);
-            case PROVIDERS_DIE -> Loops.pass(BRIEF); // FaultRun lets them die
+            case PROVIDERS_DIE -> RealTime.pass(BRIEF); // FaultRun lets them die
             case RESTART_WITHOUT_DATABASE -> new DoubleFaults(this).restartWithoutDatabase(victim);
             case KILL_DATABASE -> {
                 cluster.database().kill();
@@ -202,7 +203,7 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
     List<NodeProcess> kill(int... places) {
         List<NodeProcess> killed = IntStream.of(places).mapToObj(cluster::node).toList();
         killed.forEach(NodeProcess::kill);
-        Loops.pass(BRIEF);
+        RealTime.pass(BRIEF);
         Expected expected =
                 new Expected(
                         places.length == 1 ? missing(places) : "no-majority .*",
@@ -222,20 +223,20 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
 
     private static void restartProxies(List<NginxProxy> proxies) {
         proxies.forEach(NginxProxy::kill);
-        Loops.pass(BRIEF);
+        RealTime.pass(BRIEF);
         proxies.forEach(NginxProxy::restart);
-        Loops.pass(RECONNECT);
+        RealTime.pass(RECONNECT);
     }
 
     private void suspendProxies(List<NginxProxy> proxies) {
         proxies.forEach(NginxProxy::freeze);
         watchLostProviders();
         proxies.forEach(NginxProxy::thaw);
-        Loops.pass(RECONNECT);
+        RealTime.pass(RECONNECT);
     }
 
     private void watchLostProviders() {
-        Loops.pass(SILENCE);
+        RealTime.pass(SILENCE);
         watchAll(
                 BEYOND_GRACE.minus(SILENCE), new Expected("instances-unconfirmed .*", INTERRUPTED));
     }
@@ -285,9 +286,9 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
                         () -> watchNetwork(node, inTrouble(node)), Thread::startVirtualThread);
         while (!watching.isDone()) {
             cut(node, true, true);
-            Loops.pass(Duration.ofMillis(1 + pauses.nextInt(FLAP_MILLIS_MAX)));
+            RealTime.pass(Duration.ofMillis(1 + pauses.nextInt(FLAP_MILLIS_MAX)));
             cluster.network().heal();
-            Loops.pass(Duration.ofMillis(1 + pauses.nextInt(FLAP_MILLIS_MAX)));
+            RealTime.pass(Duration.ofMillis(1 + pauses.nextInt(FLAP_MILLIS_MAX)));
         }
         watching.join();
     }
@@ -388,7 +389,7 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
         copy(database.dataFolder(), earlier);
         database.restart();
         cluster.awaitServing();
-        Loops.pass(BRIEF);
+        RealTime.pass(BRIEF);
         database.kill();
         copy(earlier, database.dataFolder());
         database.restart();

@@ -1,6 +1,7 @@
 package dev.pharos.testkit.fault.run;
 
 import dev.pharos.testkit.client.GrpcTestClient;
+import dev.pharos.testkit.machine.RealTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -118,10 +119,10 @@ final class LockHolders implements AutoCloseable {
                 if (random.nextBoolean() && lease("ACQUIRE")) {
                     ask("RELEASE");
                 }
-                Loops.pass(WORK);
+                RealTime.pass(WORK);
                 lease("RENEW");
             }
-            Loops.pass(WORK);
+            RealTime.pass(WORK);
             if (random.nextInt(8) == 0) { // loses its connection, and works until its lease ends
                 holds.add(new Hold(type, number, fromNanos, leaseEndNanos));
                 move();

@@ -33,11 +33,6 @@ final class Loops implements AutoCloseable {
         }
     }
 
-    /** Lets time pass, as a fault does. */
-    static void pass(Duration time) {
-        await().pollDelay(time).atMost(time.plusMinutes(1)).until(() -> true);
-    }
-
     /** Returns the faults that remain when there are none any more, or the time is over. */
     static <T> List<T> awaitNone(Duration time, Supplier<List<T>> faults) {
         long endNanos = System.nanoTime() + time.toNanos();

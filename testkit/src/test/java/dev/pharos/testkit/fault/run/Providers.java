@@ -6,6 +6,7 @@ import dev.pharos.testkit.client.ClientProcess;
 import dev.pharos.testkit.client.ClientRelease;
 import dev.pharos.testkit.client.ClientWorkspace;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.machine.RealTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ final class Providers implements AutoCloseable {
     void awaitCalm() {
         Duration rest = Duration.between(Instant.now(), judge.calmFrom());
         if (rest.isPositive()) {
-            Loops.pass(rest);
+            RealTime.pass(rest);
         }
     }
 

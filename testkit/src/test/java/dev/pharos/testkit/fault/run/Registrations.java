@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.machine.RealTime;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -61,7 +62,7 @@ final class Registrations implements AutoCloseable {
     /** Deregisters the instances one by one, at different nodes. */
     void deregister(String service) {
         for (int i = 0; i < IPS.size(); i++) {
-            Loops.pass(Duration.ofMillis(300));
+            RealTime.pass(Duration.ofMillis(300));
             sendUntilAnswered(i, "DELETE", instance("", service, IPS.get(i)));
         }
     }

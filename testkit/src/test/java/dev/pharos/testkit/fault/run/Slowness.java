@@ -1,6 +1,7 @@
 package dev.pharos.testkit.fault.run;
 
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.machine.RealTime;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,11 +21,11 @@ record Slowness(FaultCluster cluster, Random random) {
                 loops.start(
                         Duration.ZERO,
                         _ -> {
-                            Loops.pass(Duration.ofMillis(times.nextInt(1_000, 3_000)));
+                            RealTime.pass(Duration.ofMillis(times.nextInt(1_000, 3_000)));
                             stall(node, times.nextInt(200, 800));
                         });
             }
-            Loops.pass(LENGTH);
+            RealTime.pass(LENGTH);
         }
     }
 
@@ -32,13 +33,13 @@ record Slowness(FaultCluster cluster, Random random) {
     void stallInTurn(int first) {
         for (int i = 0; i < 2 * FaultCluster.SIZE; i++) {
             stall(cluster.node((first + i) % FaultCluster.SIZE), random.nextInt(1_000, 1_800));
-            Loops.pass(Duration.ofSeconds(1));
+            RealTime.pass(Duration.ofSeconds(1));
         }
     }
 
     private static void stall(NodeProcess node, int millis) {
         node.freeze();
-        Loops.pass(Duration.ofMillis(millis));
+        RealTime.pass(Duration.ofMillis(millis));
         node.thaw();
     }
 
@@ -49,7 +50,7 @@ record Slowness(FaultCluster cluster, Random random) {
                     < BUSY_PROCESSES_PER_CORE * Runtime.getRuntime().availableProcessors()) {
                 busy.add(new ProcessBuilder("sh", "-c", "while :; do :; done").start());
             }
-            Loops.pass(LENGTH);
+            RealTime.pass(LENGTH);
         } finally {
             busy.forEach(Process::destroyForcibly);
         }
