@@ -263,6 +263,13 @@ final class LinkEditsTest {
             awaitValues(own.there, "upgraded", "1.0 true");
             awaitValues(own.there, "unlisted", "1.0 false");
             awaitValues(own.here, "unlisted", "1.0 true");
+
+            // After the same edit of the original, the copy follows the original again.
+            own.here.instance("PATCH", "unlisted", 81, "ephemeral", "false", "enabled", "false");
+            own.here.instance("PATCH", "unlisted", 81, "ephemeral", "false", "weight", "3");
+            awaitValues(own.there, "unlisted", "3.0 false");
+            own.here.instance("PATCH", "unlisted", 81, "ephemeral", "false", "enabled", "true");
+            awaitValues(own.there, "unlisted", "3.0 true");
         }
     }
 
