@@ -10,6 +10,7 @@ import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.machine.RealTime;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +52,8 @@ final class ShutdownClientIT {
                 provider.freeze();
                 RealTime.pass(INTERRUPTION);
                 provider.thaw();
-                assertThat(node.curl().instances(SERVICE)).contains(ip);
+                // A process that ends without any further message looks like a killed process.
+                provider.assertFinds(SERVICE, Set.of(ip + ":8080"));
                 long beforeNanos = System.nanoTime();
 
                 provider.exit();
