@@ -1,8 +1,21 @@
-import { call, callBare } from './http';
+import { ApiError, call, callBare } from './http';
 import type { Form } from './requests';
 import type { ClusterStatus, Namespace, ServerState } from './types';
 
-export const readState = (): Promise<ServerState> => callBare('GET', '/v3/console/server/state');
+/** Outside the trusted networks, a node tells its state only after the login. */
+const BEFORE_LOGIN: ServerState = {
+  version: '',
+  startup_mode: '',
+  auth_enabled: 'true',
+  auth_admin_request: 'false',
+  login_page_enabled: 'true',
+};
+
+export const readState = (): Promise<ServerState> =>
+  callBare<ServerState>('GET', '/v3/console/server/state').catch((error: unknown) => {
+    if (error instanceof ApiError && error.isDenied) return BEFORE_LOGIN;
+    throw error;
+  });
 
 /** The console notices a node that hangs by this request, so it gives up early. */
 const CLUSTER_SILENCE_MILLIS = 10_000;

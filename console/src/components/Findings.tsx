@@ -18,6 +18,10 @@ import { WithCode } from './WithCode';
 
 const TROUBLED_SHOWN = 10;
 
+/** The findings that lead to the page for a recovery, and those that lead to the login report. */
+const RECOVERABLE = ['configs-held', 'accounts-missing'];
+const REFUSING = ['clients-refused', 'accounts-missing'];
+
 type Texts = Finding['zh'];
 type OlderTexts = Pick<Texts, 'place' | 'cause' | 'remedy'> & Partial<Texts>;
 
@@ -114,9 +118,14 @@ function FindingAlert({ group, status }: { group: Group; status: ClusterStatus }
               <RemoveUnconfirmed />
             </div>
           )}
-          {isAdmin && [cause, ...consequences].some(({ name }) => name === 'configs-held') && (
+          {isAdmin && [cause, ...consequences].some(({ name }) => RECOVERABLE.includes(name)) && (
             <div>
               <Link to={pathIn('/recovery', namespaceId)}>{t('Recover from applications')}</Link>
+            </div>
+          )}
+          {isAdmin && [cause, ...consequences].some(({ name }) => REFUSING.includes(name)) && (
+            <div>
+              <Link to={`${pathIn('/access', namespaceId)}&tab=login-report`}>{t('Login report')}</Link>
             </div>
           )}
           {details.length > 0 && (

@@ -20,7 +20,7 @@ export function OpenAccess({ className = '', type = 'warning' }: { className?: s
       className={`compact ${className}`}
       title={t('Clients need no login, so permissions do not apply to them.')}
       description={t(
-        'Anybody who reaches a node can read all configurations, change those outside protected namespaces, and change services. To require a login, give your clients accounts, and set nacos.core.auth.enabled=true on all nodes.',
+        'Anybody in the trusted networks can change services, and can read a configuration whose name they know. They can also change it, unless its namespace is protected. To require a login, give your clients accounts, and set nacos.core.auth.enabled=true on all nodes.',
       )}
     />
   );

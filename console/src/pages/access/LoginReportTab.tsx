@@ -20,8 +20,8 @@ const ACTIONS: Record<MissingRight['action'], Text> = {
 
 const MODES: Record<ReportingNode['mode'], Text> = {
   'report-only': '{node} has recorded requests since {time}.',
-  enforced: '{node} requires logins already, and does not list the clients that it refuses.',
-  off: '{node} records nothing. Set pharos.auth.report-only=true, and restart it.',
+  enforced: '{node} has recorded requests since {time}.',
+  off: '{node} has recorded refusals since {time}. To also find the clients that would be refused if logins were required, set pharos.auth.report-only=true, and restart the node.',
   unknown: '{node} has not answered. It is unreachable, or runs an earlier release.',
 };
 
@@ -53,7 +53,7 @@ export function LoginReportTab() {
           className="gap-below"
           title={
             data.complete
-              ? t('This report lists the clients that would be refused if logins were required.')
+              ? t('This report lists the clients that are refused, or would be refused if logins were required.')
               : t('The report is incomplete, so clients may be missing from it.')
           }
           action={<Button onClick={clear}>{t('Clear the report')}</Button>}
@@ -80,6 +80,7 @@ export function LoginReportTab() {
               </span>
             ),
           },
+          { title: t('Refused requests'), render: (_, one) => one.refused },
           {
             title: t('Last seen'),
             render: (_, one) => (one.connected ? t('Still connected') : <Time at={one.lastAt} />),

@@ -12,6 +12,7 @@ import { clock, span } from '../../components/time';
 import { useUrlState } from '../../components/useUrlState';
 import { useTranslation, type Text } from '../../i18n';
 import { reasonInWords } from './reasons';
+import { RefusedClients } from './RefusedClients';
 
 type Kind = InstanceEvent['event'];
 
@@ -63,6 +64,7 @@ export function EventsTab({ place }: { place: ServiceKey }) {
           ]}
         />
       </div>
+      <RefusedClients refusals={events.data?.refusedClients ?? []} />
       {silent.length > 0 && (
         <Alert
           className="gap-below"

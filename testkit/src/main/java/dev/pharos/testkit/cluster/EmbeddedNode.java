@@ -87,6 +87,7 @@ public final class EmbeddedNode implements TestNode {
             throws IOException, SettingException {
         DataFolder folder = DataFolder.open(data);
         closing.push(folder);
+        OperatorLogin.register(address(), data);
         SystemRuntime system = new SystemRuntime((_, failure) -> failures.add(failure));
         closing.push(system);
         NodeRuntime runtime = wrap.apply(system);

@@ -67,6 +67,7 @@ public final class NodeProcess implements TestNode {
         this.site = site;
         this.options = List.copyOf(options);
         this.process = launch();
+        OperatorLogin.register(address(), this.folder.resolve("data"));
     }
 
     /**

@@ -55,12 +55,12 @@ public final class TestHttp implements AutoCloseable {
 
     public <T> HttpResponse<T> send(HttpRequest.Builder request, BodyHandler<T> body)
             throws IOException, InterruptedException {
-        return http.send(request.build(), body);
+        return http.send(OperatorLogin.added(request.build()), body);
     }
 
     public <T> CompletableFuture<HttpResponse<T>> sendAsync(
             HttpRequest.Builder request, BodyHandler<T> body) {
-        return http.sendAsync(request.build(), body);
+        return http.sendAsync(OperatorLogin.added(request.build()), body);
     }
 
     /** Cancels the requests in progress, and closes all connections. */

@@ -207,7 +207,7 @@ final class PushChannelFixture implements AutoCloseable {
                                                 "Test",
                                                 new LongPolls(runtime, configs, Readiness.ALWAYS))
                                         .stream()
-                                        .map(one -> one.route("/nacos", Authenticator.NONE))
+                                        .map(one -> one.route("/nacos", _ -> Authenticator.NONE))
                                         .toList(),
                                 "/nacos"),
                         AllowedOrigins.of("*"),

@@ -338,7 +338,7 @@ final class ArchitectureTest {
                 layer(API_NET),
                 layer(API_GRPC).mayUse(API_NET),
                 layer(API_HTTP).mayUse(API_NET),
-                layer(API_RPC).mayUse(API_GRPC, API_JSON),
+                layer(API_RPC).mayUse(API_GRPC, API_JSON, API_ENDPOINT),
                 layer(API_ENDPOINT).mayUse(API_HTTP, API_JSON),
                 layer(API_RESPONSE).mayUse(API_HTTP, API_JSON, API_ENDPOINT),
                 layer(API_DNS).mayUse(API_NET),

@@ -205,7 +205,7 @@ final class NewSubjectTest {
             writer =
                     new CommandWriter(
                             log.commands(),
-                            new AccessControl(accounts, audit, MissingRights.NONE),
+                            new AccessControl(accounts, audit, MissingRights.NONE, _ -> {}),
                             new DecisionLog("config"));
         }
 

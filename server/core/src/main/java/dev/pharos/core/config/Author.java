@@ -3,11 +3,34 @@ package dev.pharos.core.config;
 import dev.pharos.core.memory.MemorySize;
 
 /**
- * The user and the IP address that made a change. The user name is empty when access control is
- * off.
+ * The user and the addresses that made a change.
+ *
+ * @param user the user, or an empty string if the caller has not logged in
+ * @param ip the address that the caller or its proxy has named. A caller can forge it.
+ * @param connectionIp the address that the connection came from
  */
-public record Author(String user, String ip) {
+public record Author(String user, String ip, String connectionIp) {
+    private static final char SEPARATOR = ',';
+
+    /** Creates an author from the text that {@link #addresses} returns. */
+    public Author(String user, String addresses) {
+        this(user, first(addresses), addresses.substring(addresses.lastIndexOf(SEPARATOR) + 1));
+    }
+
+    private static String first(String addresses) {
+        int end = addresses.indexOf(SEPARATOR);
+        return end < 0 ? addresses : addresses.substring(0, end);
+    }
+
+    /**
+     * Returns the stored form of the addresses. If they differ, a comma separates them. They share
+     * one text, because Nacos' tables have one column for them.
+     */
+    public String addresses() {
+        return ip.equals(connectionIp) ? ip : ip + SEPARATOR + connectionIp;
+    }
+
     long bytes() {
-        return MemorySize.of(user) + MemorySize.of(ip);
+        return MemorySize.of(user) + MemorySize.of(addresses());
     }
 }

@@ -9,6 +9,9 @@ package dev.pharos.core.model;
 public record Resource(Namespace namespace, String group, String name) {
     private static final String ANY = "*";
 
+    /** Covers all resources. It restricts names that belong to no namespace, such as user names. */
+    public static final Resource EVERYTHING = new Resource(new Namespace(ANY), ANY, ANY);
+
     public static Resource of(ConfigKey key) {
         return new Resource(key.namespace(), key.group(), "config/" + key.dataId());
     }

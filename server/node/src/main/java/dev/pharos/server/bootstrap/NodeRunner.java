@@ -79,7 +79,7 @@ final class NodeRunner implements AutoCloseable {
             throws IOException, SettingException {
         Settings settings = loaded.settings();
         try {
-            StartCheck.require(settings); // Check the settings before creating any file.
+            StartCheck.require(loaded); // Check the settings before creating any file.
             DataFolder folder = DataFolder.open(data);
             closing.push(folder::close);
             Path logFolder = logFolder(settings, folder);
@@ -96,6 +96,7 @@ final class NodeRunner implements AutoCloseable {
             OpenFileLimit.ofThisProcess().finding().ifPresent(findings::report);
             new TlsPorts(settings).reportPlainText(findings);
             loaded.findings().forEach(findings::report);
+            AuthSettings.findings(loaded).forEach(findings::report);
             StoreGuard store = new StoreGuard(loaded, folder, findings);
             StoreMark lastStore = lastStore(loaded, folder);
             LoadedSettings decided = store.decide();

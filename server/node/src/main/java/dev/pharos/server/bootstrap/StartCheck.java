@@ -9,6 +9,7 @@ import dev.pharos.server.bootstrap.ports.ListenPorts;
 import dev.pharos.server.bootstrap.ports.TlsPorts;
 import dev.pharos.server.bootstrap.process.ProcessMemory;
 import dev.pharos.server.bootstrap.settings.Arguments;
+import dev.pharos.server.bootstrap.settings.AuthSettings;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.settings.DirectorySettings;
 import dev.pharos.server.bootstrap.settings.SettingsLoader;
@@ -72,7 +73,7 @@ public final class StartCheck {
     public static Checked run(List<String> flags, Path home) throws IOException, SettingException {
         LoadedSettings loaded = load(flags, home);
         Settings settings = loaded.settings();
-        require(settings);
+        require(loaded);
         return new Checked(
                 loaded,
                 settings.of(SettingKeys.STANDALONE)
@@ -178,21 +179,22 @@ public final class StartCheck {
     /**
      * Checks the settings for ports, memory, logins and TLS. Call this before changing any file.
      */
-    static void require(Settings settings) throws IOException, SettingException {
-        for (Step step : requirements(settings)) {
+    static void require(LoadedSettings loaded) throws IOException, SettingException {
+        for (Step step : requirements(loaded)) {
             step.run();
         }
     }
 
     /** Returns the checks that {@link #require} runs. The checks do not depend on each other. */
-    static List<Step> requirements(Settings settings) {
+    static List<Step> requirements(LoadedSettings loaded) {
+        Settings settings = loaded.settings();
         ProcessMemory memory = ProcessMemory.ofThisProcess();
         ComponentSettings components = new ComponentSettings(settings);
         return List.of(
                 () -> ListenPorts.of(settings),
                 memory::require,
                 () -> components.requireRoom(memory.heapMax()),
-                () -> components.auth().require(),
+                () -> AuthSettings.require(loaded),
                 () -> new DirectorySettings(settings).require(),
                 () -> new SignOnSettings(settings).require(),
                 () -> new TlsPorts(settings).require());

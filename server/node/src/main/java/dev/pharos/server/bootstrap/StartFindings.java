@@ -7,6 +7,7 @@ import dev.pharos.server.bootstrap.node.Encryption;
 import dev.pharos.server.bootstrap.node.StoreGuard;
 import dev.pharos.server.bootstrap.node.TakeoverCheck;
 import dev.pharos.server.bootstrap.process.OpenFileLimit;
+import dev.pharos.server.bootstrap.settings.AuthSettings;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.storage.DatabaseStorage;
 import dev.pharos.server.cluster.membership.ClusterStateFile;
@@ -130,12 +131,13 @@ public final class StartFindings {
 
     private void checkSettings(LoadedSettings loaded) {
         Settings settings = loaded.settings();
-        StartCheck.requirements(settings).forEach(this::ofSettings);
+        StartCheck.requirements(loaded).forEach(this::ofSettings);
         ofSettings(() -> all.addAll(StartCheck.takenClientPorts(settings)));
         if (!settings.of(SettingKeys.STANDALONE)) {
             ofSettings(() -> checkList(settings));
         }
         all.addAll(loaded.findings());
+        all.addAll(AuthSettings.findings(loaded));
         Encryption.checkKeyFile(settings).ifPresent(all::add);
         StoreGuard.check(loaded, folder).ifPresent(all::add);
         all.addAll(new TakeoverCheck(loaded, folder).findings());

@@ -85,6 +85,20 @@ public record LoadedSettings(
         return givenSettings.stream().filter(GivenSetting::isEffective).toList();
     }
 
+    /** Returns the name of a setting as the operator has written it, which may be a former name. */
+    public String writtenName(SettingKey<?> key) {
+        return given(key).map(GivenSetting::name).orElse(key.name());
+    }
+
+    /** Returns the error for the value of a setting that was given. It names the file and line. */
+    public <T> SettingException invalid(SettingKey<T> key, Phrase expected) {
+        return given(key).orElseThrow().invalid(key.masked(key.shown(settings.of(key))), expected);
+    }
+
+    private Optional<GivenSetting> given(SettingKey<?> key) {
+        return effectiveSettings().stream().filter(one -> one.key().equals(key.name())).findFirst();
+    }
+
     /** Returns a copy with another choice of where the configurations are stored. */
     public LoadedSettings with(StoreChoice other) {
         return new LoadedSettings(settings, givenSettings, notes, ignored, suspicious, other);

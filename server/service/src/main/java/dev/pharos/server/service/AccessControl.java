@@ -7,6 +7,7 @@ import dev.pharos.core.access.User;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
@@ -15,6 +16,7 @@ import dev.pharos.server.spi.Principal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -30,18 +32,24 @@ public final class AccessControl {
     private final Supplier<AccessView> accounts;
     private final AuditTrail audit;
     private final MissingRights missing;
+    private final Consumer<Refusal> refusals;
     private final RolePermissions permissions = new RolePermissions();
     private volatile Function<Caller, Optional<Principal>> tokenOwner = _ -> Optional.empty();
 
     /** Creates an access control that records no audit trail. */
     public AccessControl(Supplier<AccessView> accounts) {
-        this(accounts, AuditTrail.NONE, MissingRights.NONE);
+        this(accounts, AuditTrail.NONE, MissingRights.NONE, _ -> {});
     }
 
     /**
      * Creates an access control that reads the current users and permissions from {@code accounts}.
      */
-    public AccessControl(Supplier<AccessView> accounts, AuditTrail audit, MissingRights missing) {
+    public AccessControl(
+            Supplier<AccessView> accounts,
+            AuditTrail audit,
+            MissingRights missing,
+            Consumer<Refusal> refusals) {
+        this.refusals = refusals;
         this.missing = missing;
         this.accounts = accounts;
         this.audit = audit;
@@ -74,6 +82,11 @@ public final class AccessControl {
 
     public void require(Caller caller, Action action, Resource resource) {
         if (!check(caller, action, resource)) {
+            refused(
+                    caller,
+                    MissingRights.Needed.word(action),
+                    resource.toString(),
+                    one -> permits(caller.with(one), action, resource));
             Phrase verb = action == Action.READ ? new Phrase("read") : new Phrase("change");
             throw FaultException.denied(verb, resource.toString());
         }
@@ -165,7 +178,7 @@ public final class AccessControl {
             observe(
                     caller,
                     login,
-                    action == Action.READ ? "r" : "w",
+                    MissingRights.Needed.word(action),
                     resource.toString(),
                     one -> permits(caller.with(one), action, resource));
         }
@@ -196,6 +209,19 @@ public final class AccessControl {
         if (login.enforced().filter(isHeldBy).isEmpty()) {
             missing.add(caller, login, new MissingRights.Needed(action, resource, isHeldBy));
         }
+    }
+
+    private void refused(
+            Caller caller, String action, String resource, Predicate<Principal> isHeldBy) {
+        refusals.accept(
+                Refusal.ofPermission(caller, new MissingRights.Needed(action, resource, isHeldBy)));
+    }
+
+    /** Returns whether the caller may read any configuration or service of a namespace. */
+    public boolean mayReadPartOf(Caller caller, Namespace namespace) {
+        return isAdmin(caller)
+                || permitsPart(caller.inAiApi(), Resource.configs(namespace))
+                || permitsPart(caller, Resource.services(namespace));
     }
 
     private boolean permitsPart(Caller caller, Resource all) {
@@ -262,6 +288,7 @@ public final class AccessControl {
             observe(caller, login, "admin", what.english(), this::isAdmin);
         }
         if (!isAdmin(caller)) {
+            refused(caller, "admin", what.english(), this::isAdmin);
             throw FaultException.denied(new Phrase("administer"), what);
         }
     }

@@ -1,5 +1,7 @@
 package dev.pharos.server.service;
 
+import dev.pharos.core.access.Action;
+import dev.pharos.core.model.Resource;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Principal;
 import java.util.function.Predicate;
@@ -16,7 +18,21 @@ public interface MissingRights {
      *     login.
      * @param isHeldBy tests whether a principal has the right now
      */
-    record Needed(String action, String resource, Predicate<Principal> isHeldBy) {}
+    record Needed(String action, String resource, Predicate<Principal> isHeldBy) {
+        /** Returns the need of a request that was refused before its permissions were checked. */
+        public static Needed of(Action action, Resource resource) {
+            return new Needed(word(action), resource.toString(), _ -> false);
+        }
+
+        /** Returns the need of a request that names no resource, such as a search. */
+        public static Needed login(String request) {
+            return new Needed("", request, _ -> false);
+        }
+
+        static String word(Action action) {
+            return action == Action.READ ? "r" : "w";
+        }
+    }
 
     /** Records that the caller lacks a right. */
     void add(Caller caller, Principal.Observed login, Needed right);

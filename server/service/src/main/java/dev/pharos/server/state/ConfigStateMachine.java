@@ -459,14 +459,15 @@ public final class ConfigStateMachine implements ConfigReplica {
                         .orElse("-");
         Author author = row.changed().author();
         LOG.info(
-                "{} config={}{} md5={} was={} by={}{}",
+                "{} config={}{} md5={} was={} by={}{}{}",
                 row.operation() == HistoryRow.Operation.DELETE ? "removed" : "published",
                 row.key(),
                 gray.isEmpty() ? "" : " gray=" + gray,
                 now,
                 row.operation() == HistoryRow.Operation.INSERT ? "-" : row.md5(),
                 author.ip(),
-                author.user().isEmpty() ? "" : " user=" + author.user());
+                author.user().isEmpty() ? "" : " user=" + author.user(),
+                author.connectionIp().equals(author.ip()) ? "" : " via=" + author.connectionIp());
     }
 
     /** Sets the entry of a configuration, or removes it if {@code value} is empty. */

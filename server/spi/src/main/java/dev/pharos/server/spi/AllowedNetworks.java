@@ -97,6 +97,12 @@ public final class AllowedNetworks {
         }
     }
 
+    /** Returns whether an entry with a leading {@code !} contains the address. */
+    boolean excludes(InetAddress address) {
+        byte[] bytes = address.getAddress();
+        return networks.stream().anyMatch(one -> !one.isAllowed() && one.contains(bytes));
+    }
+
     public boolean contains(InetAddress address) {
         byte[] bytes = address.getAddress();
         for (Network network : networks) {

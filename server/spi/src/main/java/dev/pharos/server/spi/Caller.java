@@ -1,5 +1,6 @@
 package dev.pharos.server.spi;
 
+import dev.pharos.core.config.Author;
 import dev.pharos.core.model.BuiltInUsers;
 import java.util.List;
 import java.util.Locale;
@@ -21,8 +22,7 @@ import java.util.function.Supplier;
  * @param deadline how long the writes of this caller wait for a leader or the database
  * @param usesAiApi whether the request is about MCP servers, agents, skills or prompts. Permissions
  *     for {@code ai/*} apply only to such requests.
- * @param socketIp the address that the connection of an HTTP request comes from, which may be a
- *     proxy
+ * @param socketIp the address that the connection comes from, which may be a proxy
  */
 public record Caller(
         String ip,
@@ -98,6 +98,19 @@ public record Caller(
 
     public Caller from(String socket) {
         return new Caller(ip, agent, app, principal, claimedIp, token, deadline, usesAiApi, socket);
+    }
+
+    /**
+     * Returns whether the caller is the console or the command line, which show each error to a
+     * person.
+     */
+    public boolean isOperatorTool() {
+        return deadline == Deadline.OPERATOR;
+    }
+
+    /** Returns this caller as the author of a change. */
+    public Author author(String name) {
+        return new Author(name, ip, socketIp);
     }
 
     /** Leaves out the token, because this text may be written to the log file. */

@@ -55,4 +55,9 @@ public record NodeAddress(String host, int port) implements Comparable<NodeAddre
         String address = IpAddresses.canonical(host);
         return zone < 0 ? address : address + host.substring(zone);
     }
+
+    /** Returns whether the host is a loopback address. A host name is not resolved. */
+    public boolean isLoopback() {
+        return IpAddresses.canonical(host).matches("127\\.[0-9.]+|(0*:)+:?0*1");
+    }
 }

@@ -6,12 +6,14 @@ import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.link.LinkStatus;
+import dev.pharos.server.spi.login.RefusalCause;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -42,7 +44,21 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         state(all, now);
         nodes(all, now.cluster().nodes());
         now.links().forEach((name, status) -> link(all, name, status));
+        refusals(all, now.refusals());
         return all.snapshots();
+    }
+
+    private static void refusals(MetricFamilies all, List<RefusalCause.Count> counts) {
+        Family<Long> refused =
+                all.counter(
+                        "pharos_refused_requests",
+                        "Requests that were refused for their login or their permissions");
+        for (RefusalCause.Count one : counts) {
+            String cause = one.cause().name().toLowerCase(Locale.ROOT);
+            refused.set(
+                    Labels.of("cause", cause, "application", one.app(), "address", one.address()),
+                    one.requests());
+        }
     }
 
     private void monitor(MetricFamilies all, NodeGauges now) {

@@ -2,6 +2,7 @@ package dev.pharos.server.metrics;
 
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.link.LinkStatus;
+import dev.pharos.server.spi.login.RefusalCause;
 import java.util.List;
 import java.util.Map;
 
@@ -24,7 +25,8 @@ public record NodeGauges(
         List<Memory> memory,
         boolean isWritable,
         List<String> findings,
-        Map<String, LinkStatus> links) {
+        Map<String, LinkStatus> links,
+        List<RefusalCause.Count> refusals) {
     /**
      * The gauges for services.
      *

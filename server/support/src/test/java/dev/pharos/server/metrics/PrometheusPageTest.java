@@ -40,7 +40,8 @@ final class PrometheusPageTest {
                     List.of(new NodeGauges.Memory("config", 40, 50)),
                     false,
                     List.of("entry-refused", "no-majority", "entry-refused"),
-                    Map.of());
+                    Map.of(),
+                    List.of());
 
     private final Meters meters = Meters.of("/nacos", new PeerMeter());
     private final PrometheusPage page = new PrometheusPage(meters, () -> CENSUS);

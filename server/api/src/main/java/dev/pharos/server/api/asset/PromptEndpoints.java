@@ -5,6 +5,7 @@ import static dev.pharos.server.api.asset.AssetParams.MD5;
 import static dev.pharos.server.api.asset.AssetParams.SELECTOR;
 import static dev.pharos.server.api.asset.AssetParams.TAGS;
 import static dev.pharos.server.api.asset.AssetParams.paths;
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.CommonParams.PAGE_NUMBER;
@@ -145,7 +146,7 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
         var lifecycle = new LifecycleEndpoints(assets, PROMPT, "prompt", "prompt");
         Stream<Endpoint> own =
                 Stream.of(
-                        get(USER, "Returns an online version of a prompt")
+                        get(APPLICATION, "Returns an online version of a prompt")
                                 .at("/v3/client/ai/prompt")
                                 .errors(ErrorRule.GENERIC_NOT_FOUND)
                                 .takes(PROMPT, SELECTOR, MD5)

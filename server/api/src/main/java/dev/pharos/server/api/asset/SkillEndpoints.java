@@ -5,6 +5,7 @@ import static dev.pharos.server.api.asset.AssetParams.MD5;
 import static dev.pharos.server.api.asset.AssetParams.SELECTOR;
 import static dev.pharos.server.api.asset.AssetParams.TARGET_VERSION;
 import static dev.pharos.server.api.asset.AssetParams.paths;
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
@@ -118,7 +119,7 @@ public record SkillEndpoints(AssetService assets, SkillCache cache) implements E
         var lifecycle = new LifecycleEndpoints(assets, SKILL, "skills", "skill");
         Stream<Endpoint> own =
                 Stream.of(
-                        get(USER, "Downloads an online version of a skill as a zip file")
+                        get(APPLICATION, "Downloads an online version of a skill as a zip file")
                                 .at("/v3/client/ai/skills")
                                 .errors(ErrorRule.GENERIC_NOT_FOUND)
                                 .takes(READ_SKILL, SELECTOR, MD5)

@@ -1,6 +1,6 @@
 package dev.pharos.server.api.asset;
 
-import static dev.pharos.server.api.endpoint.Access.ANYONE;
+import static dev.pharos.server.api.endpoint.Access.NEIGHBOUR;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.FaultException;
@@ -49,7 +49,7 @@ public record SkillIndexEndpoints(AssetService assets, SkillCache cache, boolean
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(ANYONE, "Serves the index of the public skills, and their zip files")
+                get(NEIGHBOUR, "Serves the index of the public skills, and their zip files")
                         .at("/registry/**")
                         .takes(PATH)
                         .blocking(this::serve));

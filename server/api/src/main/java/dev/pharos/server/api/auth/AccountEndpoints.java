@@ -1,7 +1,7 @@
 package dev.pharos.server.api.auth;
 
 import static dev.pharos.server.api.endpoint.Access.ADMIN;
-import static dev.pharos.server.api.endpoint.Access.ANYONE;
+import static dev.pharos.server.api.endpoint.Access.NEIGHBOUR;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.CommonParams.REQUIRED_PAGE;
 import static dev.pharos.server.api.endpoint.Field.exact;
@@ -85,7 +85,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
     public List<Endpoint> endpoints() {
         return List.of(
                 post(
-                                ANYONE,
+                                NEIGHBOUR,
                                 "Creates the first administrator. Fails if the cluster creates that"
                                         + " account itself (pharos.auth.first-admin=true)")
                         .at("/v1/auth/users/admin", "/v3/auth/user/admin")

@@ -65,6 +65,7 @@ public record AuditEndpoints(AuditService audit) implements Endpoints {
                         json.number("time", one.at().toEpochMilli())
                                 .text("user", one.user())
                                 .text("ip", one.ip())
+                                .text("connectionIp", one.connectionIp())
                                 .phrase("change", one.change()));
     }
 }

@@ -2,30 +2,37 @@ package dev.pharos.server.api.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.access.Action;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.core.model.Resource;
 import dev.pharos.server.api.endpoint.Access;
+import dev.pharos.server.api.endpoint.AccessTable;
+import dev.pharos.server.api.endpoint.AccessTable.LoginNeed;
 import dev.pharos.server.api.endpoint.AccessTokens;
 import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.LoginRefusals;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.AllowedOrigins;
 import dev.pharos.server.api.http.Authenticator;
 import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.http.Route;
+import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.service.account.AccountLog;
+import dev.pharos.server.service.MissingRights.Needed;
 import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.service.account.TokenVerifier;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Principal;
-import dev.pharos.server.spi.login.LoginReport;
+import dev.pharos.server.spi.finding.Diagnosis;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Identifies the caller of an HTTP request, in the same way as Nacos 2.5.1.
@@ -39,46 +46,21 @@ public record HttpAuthenticator(
         LoginService logins,
         TokenVerifier tokens,
         AccessControl access,
-        AccountLog accountLog,
+        LoginRefusals refusals,
         Settings settings) {
+
     /**
-     * The settings that decide when a login is required.
+     * The settings that decide when a login is required, and which credentials count.
      *
-     * @param clients whether client SDKs and callers of the APIs v1 and v2 must log in
-     * @param admin whether the admin API requires a login
-     * @param console whether the console API requires a login
      * @param identity the header that tools send to identify themselves as a server
      * @param operatorToken the token in this node's data folder, which lets the folder's owner log
      *     in
      */
     public record Settings(
-            LoginReport.Mode clients,
-            boolean admin,
-            boolean console,
+            AccessTable table,
+            AllowedOrigins origins,
             Optional<Identity> identity,
-            Optional<Secret> operatorToken) {
-        LoginReport.Mode mode(Api api) {
-            return switch (api) {
-                case AUTH_V1, AUTH_V3 -> enforcedIf(admin || console);
-                case ADMIN_V3 -> enforcedIf(admin);
-                case CONSOLE_V3 -> enforcedIf(console);
-                case NAMING_V1,
-                        CONFIG_V1,
-                        CONSOLE_V1,
-                        LOADER_V2,
-                        CONSOLE_V2,
-                        V2,
-                        CLIENT_V3,
-                        PROMETHEUS,
-                        OTHER ->
-                        clients;
-            };
-        }
-
-        private static LoginReport.Mode enforcedIf(boolean isOn) {
-            return isOn ? LoginReport.Mode.ENFORCED : LoginReport.Mode.OFF;
-        }
-    }
+            Optional<Secret> operatorToken) {}
 
     /** The name and the secret value of the server identity header. */
     public record Identity(String header, Secret value) {}
@@ -95,51 +77,100 @@ public record HttpAuthenticator(
         }
     }
 
-    /** Returns the authenticator that checks the login for an operation. */
-    public Authenticator of(Operation operation, String context) {
-        LoginReport.Mode mode = settings.mode(operation.api());
-        if (operation.access() == Access.ANYONE) {
+    /** Returns the authenticator that checks the login for one endpoint of an operation. */
+    public Authenticator of(Operation operation, Operation.Variant variant, String context) {
+        if (variant.access() == Access.ANYONE) {
             return Authenticator.NONE;
         }
-        String path = context + operation.path();
-        Authenticator required = call -> require(call, operation, path);
-        Authenticator standard =
-                switch (mode) {
-                    case ENFORCED -> required;
-                    case REPORT_ONLY -> call -> observe(call, operation, path);
-                    case OFF -> tokens.hasProvider() ? this::prepareToken : Authenticator.NONE;
-                };
-        return operation.access() == Access.LOCAL_ADMIN
-                ? call ->
-                        (AccessTokens.of(call).isPresent() ? required : standard).authenticate(call)
-                : standard;
+        var target = new Target(operation, variant, context + operation.path());
+        Authenticator open =
+                settings.table().isReported(variant.access(), operation.api())
+                        ? call -> observe(call, target)
+                        : tokens.hasProvider() ? this::prepareToken : Authenticator.NONE;
+        return call ->
+                loginNeed(call, variant.access(), operation.api())
+                        .map(need -> require(call, target, need))
+                        .orElseGet(() -> open.authenticate(call));
     }
 
-    private CompletionStage<Principal> require(HttpCall call, Operation operation, String path) {
-        return accountLog.isUpgrading()
-                ? Authenticator.NONE.authenticate(call)
-                : identify(call, operation.api())
-                        .thenApply(user -> checked(caller(user), operation, path));
+    /** The endpoint that a call is for. The path includes the context path. */
+    private record Target(Operation operation, Operation.Variant variant, String path) {
+        Api api() {
+            return operation.api();
+        }
+
+        /** Returns what a call needs, for the login report. */
+        Needed needed(HttpCall call) {
+            Needed login = Needed.login(operation.method() + " " + path);
+            if (variant.access() != Access.APPLICATION) {
+                return login;
+            }
+            boolean reads =
+                    operation.method().equals("GET")
+                            || variant.endpoint().mode() == Route.Mode.LONG_POLL;
+            try {
+                return variant.request(call, path)
+                        .resource()
+                        .map(resource -> Needed.of(reads ? Action.READ : Action.WRITE, resource))
+                        .orElse(login);
+            } catch (FaultException | InvalidJsonException _) {
+                return login; // A parameter is invalid.
+            }
+        }
     }
 
-    private static Caller caller(Principal principal) {
-        return new Caller("", "", "", principal, "");
+    /** Returns why a call with this access rule needs a login, or empty if it needs no login. */
+    Optional<LoginNeed> loginNeed(HttpCall call, Access rule, Api api) {
+        var source =
+                new AccessTable.Source(
+                        call.remote().getAddress(),
+                        call.forwardedAddresses(),
+                        settings.origins().foreignPage(call));
+        return settings.table().loginNeed(rule, api, source);
+    }
+
+    private CompletionStage<Principal> require(HttpCall call, Target target, LoginNeed need) {
+        CompletionStage<Principal> login;
+        try {
+            login = identify(call, target.api());
+        } catch (FaultException refused) {
+            login = CompletableFuture.failedStage(refused);
+        }
+        return login.handle(
+                (user, failure) -> {
+                    if (failure == null) {
+                        return checked(call, user, target);
+                    }
+                    throw refusals.refuse(
+                            failure,
+                            need,
+                            caller(call, target.api(), Principal.Account.ANONYMOUS),
+                            claimedAccount(call),
+                            target.needed(call));
+                });
+    }
+
+    /** Returns the account that a call's credentials name, whether they are valid or not. */
+    private static Optional<String> claimedAccount(HttpCall call) {
+        return AccessTokens.of(call).flatMap(LoginRefusals::claimedAccount);
+    }
+
+    /** Returns the caller. If a parameter is invalid, the caller has only its address. */
+    private static Caller caller(HttpCall call, Api api, Principal principal) {
+        try {
+            return Request.caller(call, api, principal);
+        } catch (FaultException _) {
+            return new Caller(call.socketIp(), "", "", principal, call.socketIp());
+        }
     }
 
     /** Accepts the call, and reports it if it would be refused with required logins. */
-    private CompletionStage<Principal> observe(HttpCall call, Operation operation, String path) {
-        return Principal.Observed.of(() -> identify(call, operation.api()))
+    private CompletionStage<Principal> observe(HttpCall call, Target target) {
+        return Principal.Observed.of(() -> identify(call, target.api()))
                 .thenApply(
                         login -> {
-                            try {
-                                Caller caller = Request.caller(call, operation.api(), login);
-                                access.observeLogin(caller);
-                                return checked(caller, operation, path);
-                            } catch (FaultException _) {
-                                // A parameter is invalid. The endpoint refuses the call if it reads
-                                // that parameter.
-                                return login;
-                            }
+                            access.observeLogin(caller(call, target.api(), login));
+                            return checked(call, login, target);
                         });
     }
 
@@ -157,32 +188,30 @@ public record HttpAuthenticator(
     }
 
     /**
-     * Returns a filter that accepts the resources that the caller may read. Use it in endpoints
-     * that need no login.
-     *
-     * <p>If clients need no login, a caller without a token may read everything. If clients must
-     * log in, a caller without a token may read nothing.
+     * Returns the findings that a health check may show. A health check needs no login, but the
+     * findings describe the node, and some findings name configurations, services or users.
      */
-    public Predicate<Resource> mayRead(HttpCall call) {
-        try {
-            String token = AccessTokens.of(call).orElse(null);
-            if (token == null) {
-                return _ -> settings.clients() != LoginReport.Mode.ENFORCED;
-            }
-            Principal user =
-                    operator(token).orElseGet(() -> tokens.verifyNow(token, Request.ip(call)));
-            return access.mayRead(caller(user));
-        } catch (FaultException _) {
-            // A caller with an invalid token may read nothing. The error is not passed on, because
-            // health checks use this filter and must not fail because of an invalid token.
-            return _ -> false;
+    public List<Diagnosis.Entry> findingsFor(HttpCall call, Diagnosis diagnosis) {
+        Caller anonymous = caller(call, Api.OTHER, Principal.Account.ANONYMOUS);
+        Optional<Principal> user = ownerOfToken(() -> AccessTokens.of(call), anonymous);
+        if (user.isPresent()) {
+            return diagnosis.shownTo(access.mayRead(anonymous.with(user.get())));
         }
+        if (loginNeed(call, Access.NEIGHBOUR, Api.OTHER).isPresent()) {
+            return List.of();
+        }
+        boolean seesNames = loginNeed(call, Access.USER, Api.OTHER).isEmpty();
+        return diagnosis.shownTo(_ -> seesNames);
     }
 
     /** Returns the owner of the token that a caller has sent, or empty if it is not valid. */
     public Optional<Principal> ownerOfToken(Caller caller) {
+        return ownerOfToken(caller::token, caller);
+    }
+
+    private Optional<Principal> ownerOfToken(Supplier<Optional<String>> sent, Caller caller) {
         try {
-            return caller.token()
+            return sent.get()
                     .map(
                             token ->
                                     operator(token)
@@ -249,11 +278,11 @@ public record HttpAuthenticator(
         }
     }
 
-    private Principal checked(Caller caller, Operation operation, String path) {
-        if (operation.access() != Access.USER) {
-            access.requireAdmin(caller, Phrase.of(path));
+    private Principal checked(HttpCall call, Principal principal, Target target) {
+        if (target.variant().access().needsAdmin()) {
+            access.requireAdmin(caller(call, target.api(), principal), Phrase.of(target.path()));
         }
-        return caller.principal();
+        return principal;
     }
 
     private CompletionStage<Principal> verify(String token, HttpCall call) {

@@ -7,6 +7,8 @@ import static dev.pharos.server.api.endpoint.Field.exact;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.endpoint.Access;
+import dev.pharos.server.api.endpoint.AccessTable.LoginNeed;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -18,12 +20,12 @@ import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.ResultsV1;
+import dev.pharos.server.service.MissingRights.Needed;
 import dev.pharos.server.service.account.AccountService;
 import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.service.account.SessionTokens.Session;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
-import dev.pharos.server.spi.login.LoginReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,27 +34,28 @@ import java.util.concurrent.CompletionStage;
 /**
  * Handles logins in all API generations, with the APIs of Nacos 2.5.1 and 3.0.3.
  *
- * <p>If clients need no login, wrong credentials are handled as follows:
+ * <p>If the caller is served as an application without a login, wrong credentials are handled as
+ * follows:
  *
  * <ul>
  *   <li>The v1 paths return a placeholder token, because several SDKs do not work without a token.
  *       A caller with that token counts as not logged in.
- *   <li>The v3 path refuses the login, so that callers can use it to check a password.
+ *   <li>The v3 path refuses the login, so that callers can use it to check a password. The console
+ *       and the command line are refused at all paths.
  *   <li>The Java SDK gets the placeholder token on the v3 path too. It would otherwise retry
  *       forever, and each retry costs a password hash.
  * </ul>
- *
- * @param clients whether clients need a login
  */
-public record LoginEndpoints(LoginService logins, AccountService accounts, LoginReport.Mode clients)
+public record LoginEndpoints(
+        LoginService logins, AccountService accounts, HttpAuthenticator authenticator)
         implements Endpoints {
     private static final int NO_LOGIN_SECONDS = 18_000;
 
     /**
-     * In the report-only mode, a client repeats a failed login soon, because the operator may be
-     * about to create its account.
+     * A client repeats a failed login soon if the login may succeed then. The node may be
+     * overloaded, or the operator may create the account after reading the login report.
      */
-    private static final int REPORTED_LOGIN_SECONDS = 30;
+    private static final int RETRY_SECONDS = 30;
 
     private static final Param<Optional<String>> PASSWORD =
             exact("password")
@@ -92,19 +95,35 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, Login
      */
     private CompletionStage<HttpResponse> login(Request request) {
         String user = request.get(AccountEndpoints.USERNAME);
-        if (clients == LoginReport.Mode.ENFORCED
-                || (request.api() == Api.AUTH_V3 && !isJavaSdk(request.call()))) {
-            return request.call().wantsCodedErrors()
-                    ? attempt(request, user)
-                    : Responses.recover(
-                            attempt(request, user),
-                            Fault.Unauthenticated.class,
-                            fault -> HttpResponse.text(403, fault.message()));
+        HttpCall call = request.call();
+        if (call.wantsCodedErrors()) {
+            return attempt(request, user);
+        }
+        Optional<LoginNeed> need = authenticator.loginNeed(call, Access.APPLICATION, Api.OTHER);
+        if (need.isPresent() || (request.api() == Api.AUTH_V3 && !isJavaSdk(call))) {
+            CompletionStage<HttpResponse> attempt = attempt(request, user);
+            return Responses.recover(
+                    need.map(one -> recorded(attempt, request, one)).orElse(attempt),
+                    Fault.Unauthenticated.class,
+                    fault -> HttpResponse.text(403, fault.message()));
         }
         return request.get(PASSWORD).isEmpty()
-                ? CompletableFuture.completedStage(noLogin(user))
+                ? CompletableFuture.completedStage(noLogin(user, /* isFinal= */ true))
                 : attempt(request, user)
                         .exceptionallyCompose(failure -> withoutLogin(user, failure));
+    }
+
+    /** Records a failed login of a client that cannot work without a login. */
+    private CompletionStage<HttpResponse> recorded(
+            CompletionStage<HttpResponse> attempt, Request request, LoginNeed need) {
+        Caller caller = request.caller();
+        Optional<String> account = Optional.of(request.get(AccountEndpoints.USERNAME));
+        return attempt.exceptionally(
+                failure -> {
+                    throw authenticator
+                            .refusals()
+                            .refuse(failure, need, caller, account, Needed.login(""));
+                });
     }
 
     /**
@@ -118,7 +137,7 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, Login
         boolean isWrong =
                 StageFailures.fault(failure).orElse(null) instanceof Fault.Unauthenticated;
         return isWrong || !logins.isAdmin(user)
-                ? CompletableFuture.completedStage(noLogin(user))
+                ? CompletableFuture.completedStage(noLogin(user, isWrong))
                 : CompletableFuture.failedStage(failure);
     }
 
@@ -159,9 +178,10 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, Login
                 .text("username", session.user());
     }
 
-    private HttpResponse noLogin(String user) {
-        int seconds =
-                clients == LoginReport.Mode.REPORT_ONLY ? REPORTED_LOGIN_SECONDS : NO_LOGIN_SECONDS;
+    private HttpResponse noLogin(String user, boolean isFinal) {
+        boolean isReported =
+                authenticator.settings().table().isReported(Access.APPLICATION, Api.OTHER);
+        int seconds = isFinal && !isReported ? NO_LOGIN_SECONDS : RETRY_SECONDS;
         return response(new Session(user, LoginService.PLACEHOLDER_TOKEN, seconds, true));
     }
 }

@@ -9,15 +9,17 @@ import dev.pharos.server.service.account.LoginReportService.Combined;
 import java.util.List;
 
 /**
- * Serves the list of clients that would be refused if logins were required. Nacos has no such
- * endpoints.
+ * Serves the list of clients that are refused, or would be refused if logins were required. Nacos
+ * has no such endpoints.
  */
 public record LoginReportEndpoints(LoginReportService reports) implements Endpoints {
 
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(ADMIN, "Lists the clients that would be refused if logins were required")
+                get(
+                                ADMIN,
+                                "Lists the clients that are refused, or would be refused if logins were required")
                         .atOps("/login-report")
                         .answers(Combined.class, r -> reports.read(r.caller(), false)),
                 delete(

@@ -3,7 +3,7 @@ package dev.pharos.server.api.config;
 import static dev.pharos.server.api.config.ConfigParams.CLIENT_TAG;
 import static dev.pharos.server.api.config.ConfigParams.KEY;
 import static dev.pharos.server.api.config.ConfigParams.READER;
-import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.config.ConfigContent;
@@ -74,15 +74,15 @@ public record ConfigContentEndpoints(NodeRuntime runtime, ConfigService configs)
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Returns the content of a configuration as text")
+                get(APPLICATION, "Returns the content of a configuration as text")
                         .at("/v1/cs/configs")
                         .takes(KEY, READER)
                         .async(this::readV1OrPause),
-                get(USER, "Returns the content of a configuration")
+                get(APPLICATION, "Returns the content of a configuration")
                         .at("/v2/cs/config")
                         .takes(KEY, READER)
                         .immediate(this::readV2),
-                get(USER, "Returns the content of a configuration with its md5 and type")
+                get(APPLICATION, "Returns the content of a configuration with its md5 and type")
                         .at("/v3/client/cs/config")
                         .takes(KEY, CLIENT_TAG)
                         .immediate(this::readV3));

@@ -2,6 +2,7 @@ package dev.pharos.server.api.config;
 
 import static dev.pharos.server.api.config.ConfigParams.APP;
 import static dev.pharos.server.api.config.ConfigParams.KEY;
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Api.CONFIG_V1;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
@@ -120,25 +121,25 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
                                 "/v3/console/cs/history/configs")
                         .takes(LISTED)
                         .blocking(this::all),
-                get(USER, "Shows a configuration with its metadata")
+                get(APPLICATION, "Shows a configuration with its metadata")
                         .at(V1)
                         .when(text("show").is("all"))
                         .takes(KEY)
                         .immediate(this::detailV1),
-                get(USER, "Shows a configuration with its metadata")
+                get(APPLICATION, "Shows a configuration with its metadata")
                         .at("/v3/admin/cs/config", "/v3/console/cs/config")
                         .takes(KEY)
                         .immediate(this::detail),
-                get(USER, "Shows the metadata of a configuration")
+                get(APPLICATION, "Shows the metadata of a configuration")
                         .at("/v1/cs/configs/catalog")
                         .takes(KEY)
                         .immediate(this::metadataV1),
-                get(USER, "Shows a configuration's address-based gray release (beta)")
+                get(APPLICATION, "Shows a configuration's address-based gray release (beta)")
                         .at(V1)
                         .when(text("beta").is("true"))
                         .takes(KEY)
                         .immediate(this::betaV1),
-                get(USER, "Shows a configuration's address-based gray release (beta)")
+                get(APPLICATION, "Shows a configuration's address-based gray release (beta)")
                         .at("/v3/admin/cs/config/beta", "/v3/console/cs/config/beta")
                         .takes(KEY)
                         .immediate(this::betaV3));

@@ -3,6 +3,7 @@ package dev.pharos.server.api.config;
 import static dev.pharos.server.api.config.ConfigParams.CONDITION;
 import static dev.pharos.server.api.config.ConfigParams.KEY;
 import static dev.pharos.server.api.config.ConfigParams.TAG;
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Api.CONFIG_V1;
 import static dev.pharos.server.api.endpoint.Field.exact;
@@ -111,7 +112,7 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                post(USER, "Publishes a configuration, or a gray release of it")
+                post(APPLICATION, "Publishes a configuration, or a gray release of it")
                         .at(PATHS)
                         .takes(
                                 KEY,
@@ -130,7 +131,7 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                         .takes(KEY, NEW_DESC, NEW_TAGS)
                         .async(this::updateMetadata),
                 delete(
-                                USER,
+                                APPLICATION,
                                 "Removes a configuration. If a tag is given, only the gray release"
                                         + " for that tag is removed")
                         .at(PATHS)
@@ -145,12 +146,12 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                         .at("/v3/admin/cs/config/batch", "/v3/console/cs/config/batchDelete")
                         .takes(IDS, ConfigParams.NAMESPACE_OF_IDS)
                         .async(r -> Responses.done(r, removeAll(r))),
-                delete(USER, "Stops a configuration's address-based gray release (beta)")
+                delete(APPLICATION, "Stops a configuration's address-based gray release (beta)")
                         .at(V1)
                         .when(text("beta").is("true"))
                         .takes(KEY)
                         .async(this::removeBetaV1),
-                delete(USER, "Stops a configuration's address-based gray release (beta)")
+                delete(APPLICATION, "Stops a configuration's address-based gray release (beta)")
                         .at("/v3/admin/cs/config/beta", "/v3/console/cs/config/beta")
                         .takes(KEY)
                         .async(this::removeBeta));

@@ -1,7 +1,7 @@
 package dev.pharos.server.api.config;
 
 import static dev.pharos.server.api.config.ConfigParams.READER;
-import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Field.header;
 import static dev.pharos.server.api.endpoint.Field.text;
 
@@ -88,7 +88,7 @@ public final class LongPolls implements Endpoints {
     public List<Endpoint> endpoints() {
         return List.of(
                 post(
-                                USER,
+                                APPLICATION,
                                 "Waits until one of the listed configurations differs from the"
                                         + " client's copy")
                         .at("/v1/cs/configs/listener")

@@ -71,7 +71,7 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Lists the namespaces")
+                get(USER, "Lists the namespaces that the caller may read")
                         .at("/v2/console/namespace/list", "/v3/console/core/namespace/list")
                         .alsoFor(ADMIN, "/v3/admin/core/namespace/list")
                         .immediate(this::list),
@@ -106,19 +106,23 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
     }
 
     private HttpResponse exists(Request request) {
-        boolean exists = namespaces.find(request.get(CHECKED_ID)).isPresent();
+        Namespace namespace = request.get(CHECKED_ID);
+        boolean exists =
+                namespaces.isVisible(request.caller(), namespace)
+                        && namespaces.find(namespace).isPresent();
         return request.api() == Api.ADMIN_V3
                 ? Results.of(json -> json.number("data", exists ? 1 : 0))
                 : Results.flag(exists);
     }
 
     private HttpResponse detail(Request request) {
-        NamespaceDefinition found = namespaces.get(request.get(ANY_ID));
+        NamespaceDefinition found = namespaces.get(request.caller(), request.get(ANY_ID));
         return Results.object(json -> write(request, json, found));
     }
 
     private HttpResponse list(Request request) {
-        return Results.list(namespaces.all(), (json, one) -> write(request, json, one));
+        return Results.list(
+                namespaces.readable(request.caller()), (json, one) -> write(request, json, one));
     }
 
     private CompletionStage<HttpResponse> create(Request request) {
@@ -128,7 +132,9 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
                         ? ResultCode.NAMESPACE_INVALID
                         : ResultCode.NAMESPACE_EXISTS;
         HttpResponse existing = Results.refusal(400, code, "namespace " + id + " exists already");
-        if (!id.isEmpty() && namespaces.findAny(Namespace.of(id)).isPresent()) {
+        if (!id.isEmpty()
+                && namespaces.isVisible(request.caller(), Namespace.of(id))
+                && namespaces.findAny(Namespace.of(id)).isPresent()) {
             return completedStage(existing);
         }
         var created = namespaces.create(request.caller(), id, request.get(NAME), request.get(DESC));

@@ -51,12 +51,18 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Lists the namespaces").at(PATH).immediate(_ -> list()),
+                get(USER, "Lists the namespaces that the caller may read")
+                        .at(PATH)
+                        .immediate(this::list),
                 get(USER, "Checks whether a namespace exists")
                         .at(PATH)
                         .when(raw("checkNamespaceIdExist").is("true"))
                         .takes(CHECKED_ID)
-                        .immediate(r -> r.get(CHECKED_ID).map(this::exists).orElseGet(this::list)),
+                        .immediate(
+                                r ->
+                                        r.get(CHECKED_ID)
+                                                .map(id -> exists(r, id))
+                                                .orElseGet(() -> list(r))),
                 get(USER, "Shows a namespace")
                         .at(PATH)
                         .when(raw("show").is("all"))
@@ -79,15 +85,19 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
                         .async(this::remove));
     }
 
-    private HttpResponse list() {
+    private HttpResponse list(Request request) {
+        List<NamespaceDefinition> readable = namespaces.readable(request.caller());
         return ResultsV1.of(
-                json ->
-                        json.objects(
-                                "data", namespaces.all(), (item, one) -> write(item, one, format)));
+                json -> json.objects("data", readable, (item, one) -> write(item, one, format)));
     }
 
-    private HttpResponse exists(String id) {
-        return !id.isBlank() && namespaces.findAny(Namespace.of(id)).isPresent() ? TRUE : FALSE;
+    private HttpResponse exists(Request request, String id) {
+        Namespace namespace = Namespace.of(id);
+        return !id.isBlank()
+                        && namespaces.isVisible(request.caller(), namespace)
+                        && namespaces.findAny(namespace).isPresent()
+                ? TRUE
+                : FALSE;
     }
 
     /**
@@ -96,7 +106,7 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
      */
     private HttpResponse detail(Request request) {
         String id = request.get(ID);
-        NamespaceDefinition found = namespaces.get(id);
+        NamespaceDefinition found = namespaces.get(request.caller(), id);
         return Responses.object(
                 request, json -> write(json, found, id.isEmpty() ? NamespaceJson.OF_2X : format));
     }

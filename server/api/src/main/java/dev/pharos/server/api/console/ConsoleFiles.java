@@ -104,7 +104,8 @@ public final class ConsoleFiles implements Endpoints {
                 .withHeader("Content-Security-Policy", policy(nonce))
                 .withHeader("X-Content-Type-Options", "nosniff")
                 .withHeader("X-Frame-Options", "DENY")
-                .withHeader("Referrer-Policy", "no-referrer");
+                // The referrer tells the node that a request comes from its own page.
+                .withHeader("Referrer-Policy", "same-origin");
     }
 
     private static String policy(String nonce) {

@@ -13,12 +13,14 @@ import io.netty.handler.codec.LengthFieldPrepender;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,13 +66,19 @@ public final class DnsServer implements AutoCloseable {
      * Opens the UDP and TCP sockets. This method blocks briefly, so do not call it on an event
      * loop.
      *
+     * @param isTrusted tests whether a caller's address is in the trusted networks
      * @param meter the consumer that counts the result of each query
      * @throws IOException if the port cannot be bound. The message gives the reason.
      */
     public static DnsServer start(
-            EventLoops loops, Port port, Limits limits, Zone zone, Consumer<String> meter)
+            EventLoops loops,
+            Port port,
+            Limits limits,
+            Zone zone,
+            Predicate<InetAddress> isTrusted,
+            Consumer<String> meter)
             throws IOException {
-        Responder responder = new Responder(zone, meter);
+        Responder responder = new Responder(zone, isTrusted, meter);
         Semaphore free = new Semaphore(limits.connectionsMax());
         Consumer<Channel> greeting = channel -> accept(channel, responder, limits, free);
         TcpListener tcp = TcpListener.bind(loops, port.address(), port.key(), greeting);
@@ -121,7 +129,9 @@ public final class DnsServer implements AutoCloseable {
                         new IdleStateHandler(0, idleMillis, 0, TimeUnit.MILLISECONDS),
                         new LengthFieldBasedFrameDecoder(QUERY_MAX_BYTES, 0, 2, 0, 2),
                         new LengthFieldPrepender(2),
-                        new TcpConnection(responder));
+                        new TcpConnection(
+                                responder,
+                                ((InetSocketAddress) channel.remoteAddress()).getAddress()));
     }
 
     private static final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket> {
@@ -138,7 +148,9 @@ public final class DnsServer implements AutoCloseable {
                 responder.meter().accept(Responder.DROPPED);
                 return;
             }
-            Optional<ByteBuf> response = responder.respond(packet.content(), true, context.alloc());
+            Optional<ByteBuf> response =
+                    responder.respond(
+                            packet.content(), packet.sender().getAddress(), true, context.alloc());
             if (response.isPresent()) {
                 var _ = context.writeAndFlush(new DatagramPacket(response.get(), packet.sender()));
             }

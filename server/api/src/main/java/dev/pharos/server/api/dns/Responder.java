@@ -8,17 +8,20 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.dns.DnsOpCode;
 import io.netty.handler.codec.dns.DnsRecord;
 import io.netty.handler.codec.dns.DnsRecordType;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Builds the response to a DNS query, as defined in RFC 1035 and RFC 6891. Thread-safe. Never
  * blocks.
  *
+ * @param isTrusted tests whether a caller's address is in the trusted networks
  * @param meter the consumer that counts the result of each message
  */
-record Responder(Zone zone, Consumer<String> meter) {
+record Responder(Zone zone, Predicate<InetAddress> isTrusted, Consumer<String> meter) {
     /** The metric label for a message that gets no response. */
     static final String DROPPED = "DROPPED";
 
@@ -43,9 +46,15 @@ record Responder(Zone zone, Consumer<String> meter) {
     private static final int DNSSEC_OK = 0x8000;
 
     /** Returns the response to a message. The result is empty if the message is dropped. */
-    Optional<ByteBuf> respond(ByteBuf message, boolean isUdp, ByteBufAllocator allocator) {
+    Optional<ByteBuf> respond(
+            ByteBuf message, InetAddress from, boolean isUdp, ByteBufAllocator allocator) {
         Optional<Query> query = Query.read(message);
-        Optional<Answer> known = query.flatMap(this::answer);
+        Optional<Answer> known =
+                query.flatMap(
+                        one ->
+                                isTrusted.test(from)
+                                        ? answer(one)
+                                        : Optional.of(Answer.of(Result.REFUSED)));
         // Drops a UDP query if this node's data is too stale or incomplete to answer. The client
         // then times out and tries another node. Answering SERVFAIL would be faster, but nginx does
         // not try another node after a SERVFAIL.

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.timeout.IdleStateEvent;
+import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
@@ -21,10 +22,12 @@ import java.util.Queue;
  */
 final class TcpConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private final Responder responder;
+    private final InetAddress caller;
     private final Queue<byte[]> waiting = new ArrayDeque<>();
     private boolean isInputClosed;
 
-    TcpConnection(Responder responder) {
+    TcpConnection(Responder responder, InetAddress caller) {
+        this.caller = caller;
         this.responder = responder;
     }
 
@@ -65,7 +68,7 @@ final class TcpConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private void answerWaiting(ChannelHandlerContext context) {
         while (!waiting.isEmpty() && context.channel().isWritable()) {
             ByteBuf query = Unpooled.wrappedBuffer(waiting.remove());
-            Optional<ByteBuf> response = responder.respond(query, false, context.alloc());
+            Optional<ByteBuf> response = responder.respond(query, caller, false, context.alloc());
             if (response.isPresent()) {
                 var _ = context.write(response.get());
             }

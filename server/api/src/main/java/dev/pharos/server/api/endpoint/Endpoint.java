@@ -120,7 +120,7 @@ public record Endpoint(
 
         private Builder add(String method, Access access, String... paths) {
             for (String path : paths) {
-                locations.add(new Location(method, path, access, Set.of()));
+                locations.add(new Location(method, path, access.in(Api.of(path)), Set.of()));
             }
             return this;
         }

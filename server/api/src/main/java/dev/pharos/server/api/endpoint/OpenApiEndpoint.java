@@ -18,7 +18,7 @@ public record OpenApiEndpoint(String context) implements Endpoints {
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(Access.ANYONE, "Describes all endpoints in OpenAPI 3.1")
+                get(Access.NEIGHBOUR, "Describes all endpoints in OpenAPI 3.1")
                         .at("/openapi.json")
                         .blocking(_ -> document()));
     }

@@ -1,7 +1,5 @@
 package dev.pharos.server.api.endpoint;
 
-import dev.pharos.core.model.FaultException;
-import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.Authenticator;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +31,7 @@ public final class Operation {
      */
     public final class Variant {
         private final Endpoint endpoint;
+        private final Access access;
 
         /**
          * The steps that parse the condition and the parameters. They are created on first use,
@@ -39,7 +39,8 @@ public final class Operation {
          */
         private volatile @Nullable Steps steps;
 
-        private Variant(Endpoint endpoint) {
+        private Variant(Endpoint endpoint, Access access) {
+            this.access = access;
             this.endpoint = endpoint;
         }
 
@@ -55,6 +56,15 @@ public final class Operation {
                 steps = known;
             }
             return known;
+        }
+
+        public Access access() {
+            return access;
+        }
+
+        /** Parses the parameters of a call. Fails with {@code Invalid} as the handler would. */
+        public Request request(HttpCall call, String route) {
+            return new Request(call, api, route, steps().params(), Optional.empty());
         }
 
         public Endpoint endpoint() {
@@ -127,13 +137,12 @@ public final class Operation {
                 !hasLast || endpoint.selector().isPresent(),
                 "exactly one default endpoint (an endpoint without a condition)");
         require(
-                at.access() == location.access() && endpoint.mode() == mode,
-                "endpoints that all have the same access level and the same Route.Mode (such as"
-                        + " BLOCKING)");
+                endpoint.mode() == mode,
+                "endpoints that all have the same Route.Mode (such as BLOCKING)");
         require(
                 at.errorRules().equals(location.errorRules()),
                 "endpoints that all have the same error rules");
-        variants.add(variants.size() - (hasLast ? 1 : 0), new Variant(endpoint));
+        variants.add(variants.size() - (hasLast ? 1 : 0), new Variant(endpoint, at.access()));
     }
 
     private void require(boolean holds, String needed) {
@@ -155,10 +164,6 @@ public final class Operation {
         return location.path();
     }
 
-    public Access access() {
-        return location.access();
-    }
-
     public Api api() {
         return api;
     }
@@ -170,36 +175,36 @@ public final class Operation {
 
     /**
      * Returns the route of this operation. The context path must be empty or start with a slash.
+     *
+     * @param logins returns the login check of an endpoint
      */
-    public Route route(String context, Authenticator authenticator) {
+    public Route route(String context, Function<Variant, Authenticator> logins) {
         String whole = path().equals("/") && !context.isEmpty() ? context : context + path();
+        List<Authenticator> checks = variants.stream().map(logins).toList();
         return new Route(
                 method(),
                 whole,
-                // The check of the caller reads files.
-                access() == Access.LOCAL_ADMIN ? Route.Mode.BLOCKING : mode,
-                authenticator,
+                mode,
+                call -> checks.get(choose(call, whole)).authenticate(call),
                 location.errorRules(),
                 call -> serve(call, whole));
     }
 
-    private CompletionStage<HttpResponse> serve(HttpCall call, String route) {
-        if (access() == Access.LOCAL_ADMIN && !call.isFromThisMachine()) {
-            throw FaultException.denied(
-                    new Phrase("call"),
-                    new Phrase("{route} from another machine or through a proxy")
-                            .with("route", route));
-        }
-        Variant chosen = variants.getLast();
-        for (Variant variant : variants) {
-            Optional<Param<Boolean>> selector = variant.endpoint.selector();
-            if (selector.isPresent()
-                    && new Request(call, api, route, variant.steps().condition(), Optional.empty())
-                            .get(selector.get())) {
-                chosen = variant;
-                break;
+    /** Returns the index of the variant that serves a call. */
+    private int choose(HttpCall call, String route) {
+        int last = variants.size() - 1;
+        for (int i = 0; i < last; i++) {
+            Variant variant = variants.get(i);
+            if (new Request(call, api, route, variant.steps().condition(), Optional.empty())
+                    .get(variant.endpoint.selector().orElseThrow())) {
+                return i;
             }
         }
+        return last;
+    }
+
+    private CompletionStage<HttpResponse> serve(HttpCall call, String route) {
+        Variant chosen = variants.get(choose(call, route));
         Optional<SentFields> own =
                 isOwn ? Optional.of(new SentFields(call, chosen.declared())) : Optional.empty();
         CompletionStage<HttpResponse> answer =

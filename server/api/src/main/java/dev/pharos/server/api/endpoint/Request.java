@@ -1,15 +1,20 @@
 package dev.pharos.server.api.endpoint;
 
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Resource;
+import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.service.config.ListenedConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.Principal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A call of an endpoint, with the parsed values of its parameters. */
 public final class Request {
@@ -91,8 +96,22 @@ public final class Request {
      * and parameters, as in Nacos 2.5.1.
      */
     public Caller caller() {
-        Caller caller = caller(call, api, call.principal());
-        return call.wantsCodedErrors() ? caller.with(Deadline.OPERATOR) : caller;
+        return caller(call, api, call.principal());
+    }
+
+    /** Returns the first service or configuration that the parameters name. */
+    public Optional<Resource> resource() {
+        return Stream.of(values).flatMap(value -> resource(value).stream()).findFirst();
+    }
+
+    private static Optional<Resource> resource(Object value) {
+        return switch (value) {
+            case ServiceName service -> Optional.of(Resource.of(service));
+            case ConfigKey key -> Optional.of(Resource.of(key));
+            case ListenedConfig listened -> resource(listened.key());
+            case List<?> all when !all.isEmpty() -> resource(all.getFirst());
+            default -> Optional.empty();
+        };
     }
 
     /** Works like {@link #caller()}, for a request about MCP servers, agents, skills or prompts. */
@@ -102,6 +121,11 @@ public final class Request {
 
     /** Works like {@link #caller()}, for a call that has not reached its endpoint yet. */
     public static Caller caller(HttpCall call, Api api, Principal principal) {
+        Caller caller = sender(call, api, principal);
+        return call.wantsCodedErrors() ? caller.with(Deadline.OPERATOR) : caller;
+    }
+
+    private static Caller sender(HttpCall call, Api api, Principal principal) {
         String ip = ip(call);
         Optional<String> version = call.header("Client-Version");
         String agent = call.header("User-Agent").orElse("");

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.grpc;
 
 import dev.pharos.core.naming.ConnectionEnd;
+import dev.pharos.server.api.net.ForwardedAddresses;
 import dev.pharos.server.spi.BufferBudget;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -97,6 +98,7 @@ final class CallStream {
 
     /** Starts the method that the headers name, or refuses the call. */
     void open(Http2Headers headers) {
+        connection.addForwarded(ForwardedAddresses.of(headers::getAll));
         CharSequence encoding = headers.get(ENCODING, HttpHeaderValues.IDENTITY);
         boolean isGzip = HttpHeaderValues.GZIP.contentEquals(encoding);
         reader =

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * use the fields that are not volatile.
  */
 public final class GrpcConnection implements ClientConnection {
+    /** The number of characters that a connection keeps from forwarding headers. */
+    private static final int FORWARDED_MAX = 512;
+
     /** The memory that an idle connection with its push stream takes, without its labels. */
     static final int BYTES = 8 << 10;
 
@@ -47,6 +51,10 @@ public final class GrpcConnection implements ClientConnection {
 
     private final String id;
     private final InetSocketAddress remote;
+
+    /** The entries of the forwarding headers of all calls so far. Only the event loop uses them. */
+    private List<String> forwarded = List.of();
+
     private final Channel channel;
     private final GrpcServer.GrpcContext context;
     private final OutboundQueue outbound;
@@ -103,6 +111,24 @@ public final class GrpcConnection implements ClientConnection {
     @Override
     public InetSocketAddress remote() {
         return remote;
+    }
+
+    /**
+     * Returns the addresses that proxies have named in any call of this connection. Call this on
+     * the event loop.
+     */
+    public List<String> forwardedAddresses() {
+        return forwarded;
+    }
+
+    /** Adds entries of forwarding headers. Too many are replaced by an entry that is no address. */
+    void addForwarded(List<String> entries) {
+        if (!forwarded.containsAll(entries)) {
+            List<String> all =
+                    Stream.concat(forwarded.stream(), entries.stream()).distinct().toList();
+            boolean fits = all.stream().mapToInt(String::length).sum() <= FORWARDED_MAX;
+            forwarded = fits ? all : List.of("(too many forwarded addresses)");
+        }
     }
 
     @Override

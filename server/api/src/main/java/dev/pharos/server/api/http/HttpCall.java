@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.diagnosis.LocalProxy;
+import dev.pharos.server.api.net.ForwardedAddresses;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.spi.Principal;
 import dev.pharos.server.text.JsonSize;
@@ -15,8 +15,6 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -47,17 +45,6 @@ public final class HttpCall {
 
     private static final byte[] NOTHING = {};
     private static final Set<String> WITH_FORM = Set.of("POST", "PUT", "DELETE", "PATCH");
-    private static final List<String> PROXY_HEADERS =
-            List.of(
-                    "Forwarded",
-                    "X-Forwarded-For",
-                    "X-Forwarded-Host",
-                    "X-Forwarded-Proto",
-                    "X-Forwarded-Client-Cert",
-                    "X-Real-IP",
-                    "Via",
-                    "X-Envoy-Attempt-Count",
-                    "l5d-client-id");
 
     /** The parameter for the text of a configuration, which is not parsed into a tree. */
     private static final String CONTENT = "content";
@@ -255,26 +242,9 @@ public final class HttpCall {
         return remote.getAddress().getHostAddress();
     }
 
-    /**
-     * Returns whether the client runs on this machine. A local proxy may forward requests from any
-     * machine, so it does not count. Blocks if the caller has no login.
-     */
-    public boolean isFromThisMachine() {
-        return hasOwnAddress()
-                && PROXY_HEADERS.stream().noneMatch(headers::contains)
-                && !(principal().user().isEmpty() && LocalProxy.hasOpened(remote));
-    }
-
-    /**
-     * Returns whether the connection comes from an address of a network interface. A local program
-     * gets such an address unless it chooses another one, as Istio does with 127.0.0.6.
-     */
-    private boolean hasOwnAddress() {
-        try {
-            return NetworkInterface.getByInetAddress(remote.getAddress()) != null;
-        } catch (SocketException _) {
-            return false;
-        }
+    /** Returns the entries of the headers in which proxies name the caller. */
+    public List<String> forwardedAddresses() {
+        return ForwardedAddresses.of(headers::getAll);
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,14 @@ final class RequestExecutor {
      * results in this status or a higher one.
      */
     private static final int DEFECT = 500;
+
+    private static final int FORBIDDEN = 403;
+
+    /**
+     * How long the refusal of a long poll is delayed. The 1.x SDKs repeat a refused poll without a
+     * pause. The delay takes no place among the long polls, so strangers cannot fill that list.
+     */
+    private static final long REFUSED_POLL_MILLIS = 2_000;
 
     private static final Phrase LONG_POLLS =
             new Phrase(
@@ -241,8 +250,14 @@ final class RequestExecutor {
                 failure != null
                         ? failure
                         : new IllegalStateException("the handler returned no response");
-        reply.with(
-                served.route().path(), failed(served.errors(), call, StageFailures.cause(cause)));
+        HttpResponse response = failed(served.errors(), call, StageFailures.cause(cause));
+        if (served.route().mode() == Route.Mode.LONG_POLL && response.status() == FORBIDDEN) {
+            call.release();
+            CompletableFuture.delayedExecutor(REFUSED_POLL_MILLIS, TimeUnit.MILLISECONDS, threads)
+                    .execute(() -> reply.with(served.route().path(), response));
+        } else {
+            reply.with(served.route().path(), response);
+        }
     }
 
     private HttpResponse failed(ErrorResponder errors, HttpCall call, Throwable failure) {

@@ -1,7 +1,7 @@
 package dev.pharos.server.api.link;
 
 import static dev.pharos.server.api.endpoint.Access.ADMIN;
-import static dev.pharos.server.api.endpoint.Access.ANYONE;
+import static dev.pharos.server.api.endpoint.Access.NEIGHBOUR;
 import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.link.LinkParams.OPTIONS;
 
@@ -88,7 +88,7 @@ public record LinkEndpoints(LinkService links, Supplier<String> version) impleme
                         .atOps("/link/overwrite")
                         .takes(NAME, CONFIGS)
                         .answers(LinkOverwrite.class, this::overwrite),
-                get(ANYONE, "Tells the link of another cluster that this server is a Pharos")
+                get(NEIGHBOUR, "Tells the link of another cluster that this server is a Pharos")
                         .at("/v3/admin/ops/link/identity")
                         .returns(Form.ONE, ClusterIdentity.class)
                         .immediate(_ -> identity()));

@@ -1,6 +1,6 @@
 package dev.pharos.server.api.mcp;
 
-import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.mcp.McpEndpoints.SENT;
@@ -44,27 +44,29 @@ public record McpClientEndpoints(McpService servers) implements Endpoints {
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                post(USER, "Publishes a new version of an MCP server, and returns the server's id")
+                post(
+                                APPLICATION,
+                                "Publishes a new version of an MCP server, and returns the server's id")
                         .at(PATH)
                         .errors(ErrorRule.GENERIC_NOT_FOUND)
                         .takes(SENT, IS_DRAFT)
                         .async(this::release),
-                post(USER, "Registers an endpoint of an MCP server. It needs heartbeats")
+                post(APPLICATION, "Registers an endpoint of an MCP server. It needs heartbeats")
                         .at(PATH + "/endpoints")
                         .errors(ErrorRule.GENERIC_NOT_FOUND)
                         .takes(CLIENT, SERVER, VERSION, ADDRESS)
                         .async(this::register),
-                delete(USER, "Deregisters an endpoint of an MCP server")
+                delete(APPLICATION, "Deregisters an endpoint of an MCP server")
                         .at(PATH + "/endpoints")
                         .errors(ErrorRule.GENERIC_NOT_FOUND)
                         .takes(CLIENT, SERVER, ADDRESS)
                         .async(this::deregister),
-                put(USER, "Sends a heartbeat for all MCP endpoints of a client")
+                put(APPLICATION, "Sends a heartbeat for all MCP endpoints of a client")
                         .at(PATH + "/endpoints/heartbeat")
                         .errors(ErrorRule.GENERIC_NOT_FOUND)
                         .takes(CLIENT)
                         .blocking(this::heartbeat),
-                get(USER, "Tells Nacos 3.3 clients which AI features work over HTTP")
+                get(APPLICATION, "Tells Nacos 3.3 clients which AI features work over HTTP")
                         .at("/v3/client/ai/capabilities")
                         .immediate(_ -> capabilities()));
     }

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.mcp;
 
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
@@ -61,7 +62,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                         .loadsContents()
                         .blocking(this::list),
                 get(
-                                USER,
+                                APPLICATION,
                                 "Shows a version of an MCP server. Identify the server by its id or"
                                         + " its name")
                         .at(McpClientEndpoints.PATH)

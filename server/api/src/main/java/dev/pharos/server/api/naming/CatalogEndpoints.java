@@ -1,6 +1,6 @@
 package dev.pharos.server.api.naming;
 
-import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Api.NAMING_V1;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
@@ -59,7 +59,7 @@ public record CatalogEndpoints(ServiceCatalogService catalog) implements Endpoin
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Searches for services, and shows their instance counts")
+                get(APPLICATION, "Searches for services, and shows their instance counts")
                         .at(
                                 "/v1/ns/catalog/services",
                                 "/v3/admin/ns/service/list",
@@ -72,16 +72,16 @@ public record CatalogEndpoints(ServiceCatalogService catalog) implements Endpoin
                                 GROUP_FILTER,
                                 NAMESPACE)
                         .blocking(this::services),
-                get(USER, "Shows a service with the health checks of its clusters")
+                get(APPLICATION, "Shows a service with the health checks of its clusters")
                         .at("/v1/ns/catalog/service")
                         .takes(NAME, GROUP_V1, NAMESPACE)
                         .immediate(request -> show(request, CatalogEndpoints::service)),
-                get(USER, "Lists all instances in one cluster of a service, with pagination")
+                get(APPLICATION, "Lists all instances in one cluster of a service, with pagination")
                         .at("/v1/ns/catalog/instances")
                         .takes(SERVICE, CLUSTER_NAME, REQUIRED_PAGE)
                         .immediate(this::instances),
                 get(
-                                USER,
+                                APPLICATION,
                                 "Returns 0 for all health check durations, because Pharos does not"
                                         + " measure them")
                         .at("/v1/ns/catalog/rt/service")

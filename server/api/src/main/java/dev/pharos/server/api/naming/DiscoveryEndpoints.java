@@ -1,6 +1,6 @@
 package dev.pharos.server.api.naming;
 
-import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Api.NAMING_V1;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
@@ -62,13 +62,13 @@ public record DiscoveryEndpoints(
     public List<Endpoint> endpoints() {
         return List.of(
                 get(
-                                USER,
+                                APPLICATION,
                                 "Lists the enabled instances of a service. If udpPort is given,"
                                         + " also subscribes the Nacos 1.x client to UDP pushes")
                         .at("/v1/ns/instance/list")
                         .takes(LISTED_SERVICE_V1, CLUSTERS, HEALTHY_ONLY, UDP_IP, UDP_PORT)
                         .async(this::listV1),
-                get(USER, "Lists the enabled instances of a service")
+                get(APPLICATION, "Lists the enabled instances of a service")
                         .at("/v2/ns/instance/list")
                         .takes(
                                 SERVICE,
@@ -76,12 +76,12 @@ public record DiscoveryEndpoints(
                                 CLUSTERS,
                                 HEALTHY_ONLY)
                         .immediate(request -> list(request, request.get(SERVICE))),
-                get(USER, "Lists the enabled instances of a service")
+                get(APPLICATION, "Lists the enabled instances of a service")
                         .at("/v3/client/ns/instance/list")
                         .takes(SERVICE, CLUSTERS, HEALTHY_ONLY)
                         .immediate(this::listV3),
                 get(
-                                USER,
+                                APPLICATION,
                                 "Lists the enabled instances of a service, for Nacos clients older"
                                         + " than 0.8")
                         .at("/v1/ns/api/srvIPXT")

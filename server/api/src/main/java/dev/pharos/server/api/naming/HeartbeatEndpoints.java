@@ -1,6 +1,6 @@
 package dev.pharos.server.api.naming;
 
-import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Api.NAMING_V1;
 import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.naming.NamingParams.ADDRESS;
@@ -62,14 +62,14 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
     public List<Endpoint> endpoints() {
         return List.of(
                 put(
-                                USER,
+                                APPLICATION,
                                 "Sends a heartbeat for an ephemeral instance. In v2, the service"
                                         + " name must be groupName@@serviceName")
                         .at("/v1/ns/instance/beat", "/v2/ns/instance/beat")
                         .takes(GROUPED_SERVICE, BEAT, BEAT_IP, BEAT_PORT, CLUSTER_V1)
                         .async(this::beat),
                 put(
-                                USER,
+                                APPLICATION,
                                 "Sends a heartbeat for an ephemeral instance, for Nacos clients"
                                         + " older than 0.8")
                         .at("/v1/ns/api/clientBeat")
@@ -78,7 +78,7 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
                         .takes(DOM, BEAT, BEAT_IP, BEAT_PORT, CLUSTER_V1)
                         .async(this::oldBeat),
                 post(
-                                USER,
+                                APPLICATION,
                                 "Sends a heartbeat for an ephemeral instance. If the instance is"
                                         + " unknown, the client must register it again")
                         .at("/v3/client/ns/instance")

@@ -1,6 +1,6 @@
 package dev.pharos.server.api.naming;
 
-import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Api.NAMING_V1;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
@@ -66,24 +66,24 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Shows an instance")
+                get(APPLICATION, "Shows an instance")
                         .at("/v1/ns/instance", "/v2/ns/instance", "/v3/admin/ns/instance")
                         .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
                         .takes(SERVICE, SHOWN)
                         .immediate(this::detail),
-                get(USER, "Lists all instances of a service")
+                get(APPLICATION, "Lists all instances of a service")
                         .at("/v3/admin/ns/instance/list")
                         .takes(SERVICE, LISTED_CLUSTER, HEALTHY_ONLY)
                         .immediate(this::list),
-                get(USER, "Lists all instances of a service, with pagination")
+                get(APPLICATION, "Lists all instances of a service, with pagination")
                         .at("/v3/console/ns/instance/list")
                         .takes(SERVICE, LISTED_CLUSTER, HEALTHY_ONLY, PAGE)
                         .immediate(this::list),
-                get(USER, "Lists all instances of a service, with pagination")
+                get(APPLICATION, "Lists all instances of a service, with pagination")
                         .at("/v2/ns/catalog/instances")
                         .takes(REQUIRED_PAGE, CATALOG_SERVICE, HEALTHY_ONLY, ENABLED_ONLY)
                         .immediate(this::pageV2),
-                get(USER, "Lists the addresses of a service with their health")
+                get(APPLICATION, "Lists the addresses of a service with their health")
                         .at("/v1/ns/instance/statuses", "/v2/ns/instance/statuses/*")
                         .takes(KEY)
                         .immediate(this::statuses));

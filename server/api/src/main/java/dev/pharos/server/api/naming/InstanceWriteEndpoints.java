@@ -1,6 +1,6 @@
 package dev.pharos.server.api.naming;
 
-import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Api.NAMING_V1;
 import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.naming.NamingParams.ADDRESS;
@@ -83,22 +83,23 @@ public record InstanceWriteEndpoints(
 
     @Override
     public List<Endpoint> endpoints() {
-        Endpoint.Start adjust = patch(USER, "Changes only the given properties of an instance");
+        Endpoint.Start adjust =
+                patch(APPLICATION, "Changes only the given properties of an instance");
         return List.of(
-                post(USER, "Registers an instance")
+                post(APPLICATION, "Registers an instance")
                         .at(PATHS)
                         .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
                         .takes(SERVICE, ADDRESS, WEIGHT, HEALTHY, ENABLED, EPHEMERAL, METADATA)
                         .async(Responses.okAfter(this::register)),
                 delete(
-                                USER,
+                                APPLICATION,
                                 "Deregisters an instance. Also succeeds if the instance does not"
                                         + " exist")
                         .at(PATHS)
                         .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
                         .takes(SERVICE, ADDRESS, EPHEMERAL, CHECKED_IN_V1)
                         .async(Responses.okAfter(this::deregister)),
-                put(USER, "Changes all properties of an instance")
+                put(APPLICATION, "Changes all properties of an instance")
                         .at(
                                 "/v1/ns/instance",
                                 "/v2/ns/instance",
@@ -116,7 +117,9 @@ public record InstanceWriteEndpoints(
                         .takes(ADJUSTMENT)
                         .returns(Form.ONE, Results.Ok.class)
                         .async(Responses.okAfter(request -> adjust(request, true))),
-                patch(USER, "Changes an instance. The service name must be groupName@@serviceName")
+                patch(
+                                APPLICATION,
+                                "Changes an instance. The service name must be groupName@@serviceName")
                         .at("/v2/ns/instance")
                         .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
                         .takes(
@@ -127,7 +130,7 @@ public record InstanceWriteEndpoints(
                                 PATCH_CLUSTER,
                                 PATCH_METADATA)
                         .async(this::patchV2),
-                put(USER, "Sets the health of an instance that has no health check")
+                put(APPLICATION, "Sets the health of an instance that has no health check")
                         .at(
                                 "/v1/ns/health",
                                 "/v1/ns/health/instance",

@@ -1,6 +1,6 @@
 package dev.pharos.server.api.naming;
 
-import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 import static java.util.concurrent.CompletableFuture.completedStage;
@@ -50,11 +50,11 @@ public record MetadataEndpoints(InstanceService instances, ServiceCatalogService
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                put(USER, "Adds metadata to instances of a service")
+                put(APPLICATION, "Adds metadata to instances of a service")
                         .at(PATHS)
                         .takes(SERVICE, CHANGED, PERSISTENT, NAMED)
                         .async(this::merge),
-                delete(USER, "Removes metadata keys from instances of a service")
+                delete(APPLICATION, "Removes metadata keys from instances of a service")
                         .at(PATHS)
                         .takes(SERVICE, CHANGED, PERSISTENT, NAMED)
                         .async(this::drop));

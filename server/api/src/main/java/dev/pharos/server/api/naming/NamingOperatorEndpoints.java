@@ -2,6 +2,8 @@ package dev.pharos.server.api.naming;
 
 import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.Access.ANYONE;
+import static dev.pharos.server.api.endpoint.Access.MEMBERS;
+import static dev.pharos.server.api.endpoint.Access.NEIGHBOUR;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Api.NAMING_V1;
 import static dev.pharos.server.api.endpoint.Field.raw;
@@ -80,7 +82,7 @@ public record NamingOperatorEndpoints(
                                 + " clients");
         return List.of(
                 get(
-                                ANYONE,
+                                NEIGHBOUR,
                                 "Shows the status of the naming module, and the numbers of services"
                                         + " and clients")
                         .at(
@@ -88,7 +90,7 @@ public record NamingOperatorEndpoints(
                                 "/v1/ns/ops/metrics",
                                 "/v2/ns/operator/metrics",
                                 "/v2/ns/ops/metrics")
-                        .alsoFor(ADMIN, "/v3/admin/ns/ops/metrics")
+                        .alsoFor(MEMBERS, "/v3/admin/ns/ops/metrics")
                         .takes(ONLY_STATUS)
                         .async(this::metrics),
                 get(USER, "Shows the naming settings")

@@ -1,6 +1,6 @@
 package dev.pharos.server.api.naming;
 
-import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Field.pathEnd;
 
 import dev.pharos.core.model.FaultException;
@@ -43,11 +43,13 @@ public record PrometheusEndpoints(
     @Override
     public List<Endpoint> endpoints() {
         Endpoint all =
-                get(USER, "Lists all instances as targets for Prometheus")
+                get(APPLICATION, "Lists all instances as targets for Prometheus")
                         .at("/prometheus")
                         .blocking(this::all);
         Endpoint selected =
-                get(USER, "Lists the instances of a namespace or service as targets for Prometheus")
+                get(
+                                APPLICATION,
+                                "Lists the instances of a namespace or service as targets for Prometheus")
                         .at("/prometheus/namespaceId/**")
                         .takes(SELECTION)
                         .blocking(this::selected);

@@ -28,6 +28,7 @@ import dev.pharos.server.service.naming.ServiceHistoryService.GoneInstances;
 import dev.pharos.server.service.review.EffectService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.client.EncodedValue;
+import dev.pharos.server.spi.login.LoginReport;
 import dev.pharos.server.spi.naming.AddressFilter;
 import dev.pharos.server.spi.naming.InstanceEvent;
 import java.util.ArrayList;
@@ -43,11 +44,13 @@ import java.util.function.BiFunction;
  * endpoints to find an instance, or to learn why it was removed.
  *
  * @param suspects finds the clients at some addresses that have disconnected soon after a change
+ * @param refusals finds the clients whose requests for a service were refused
  */
 public record ServiceHistoryEndpoints(
         ServiceHistoryService histories,
         ServiceCatalogService catalog,
-        BiFunction<Caller, List<String>, EffectService.Suspects> suspects)
+        BiFunction<Caller, List<String>, EffectService.Suspects> suspects,
+        BiFunction<Caller, ServiceName, List<LoginReport.Entry>> refusals)
         implements Endpoints {
     /**
      * The service whose events are listed. The form {@code group@@name} is accepted too, because
@@ -117,11 +120,13 @@ public record ServiceHistoryEndpoints(
                         .distinct()
                         .toList();
         EffectService.Suspects changes = suspects.apply(request.caller(), ips);
+        List<LoginReport.Entry> refused = refusals.apply(request.caller(), service);
         return Results.object(
                 json ->
                         Results.pageMembers(
                                 json.texts("silentNodes", history.silentNodes())
-                                        .texts("nodesWithoutChanges", changes.silentNodes()),
+                                        .texts("nodesWithoutChanges", changes.silentNodes())
+                                        .message("refusedClients", refused),
                                 page,
                                 (item, entry) -> writeEvent(item, entry, changes)));
     }

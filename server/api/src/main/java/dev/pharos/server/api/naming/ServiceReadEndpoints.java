@@ -1,5 +1,6 @@
 package dev.pharos.server.api.naming;
 
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Api.NAMING_V1;
 import static dev.pharos.server.api.endpoint.CommonParams.AGGREGATION;
@@ -86,7 +87,7 @@ public record ServiceReadEndpoints(
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Shows a service with its clusters")
+                get(APPLICATION, "Shows a service with its clusters")
                         .at(
                                 "/v1/ns/service",
                                 "/v2/ns/service",
@@ -94,15 +95,17 @@ public record ServiceReadEndpoints(
                                 "/v3/console/ns/service")
                         .takes(SERVICE)
                         .immediate(this::detail),
-                get(USER, "Lists the names of the services of a group")
+                get(APPLICATION, "Lists the names of the services of a group")
                         .at("/v1/ns/service/list", "/v2/ns/service/list")
                         .takes(NAMES_PAGE, GROUP, NAMESPACE)
                         .immediate(this::namesOfGroup),
-                get(USER, "Searches for service names, and groups them by namespace")
+                get(APPLICATION, "Searches for service names, and groups them by namespace")
                         .at("/v1/ns/service/names")
                         .takes(EXPRESSION, ONE_NAMESPACE)
                         .immediate(this::findNames),
-                get(USER, "Lists the names of all services, for Nacos clients older than 0.8")
+                get(
+                                APPLICATION,
+                                "Lists the names of all services, for Nacos clients older than 0.8")
                         .at("/v1/ns/api/allDomNames")
                         .immediate(this::allNames),
                 get(USER, "Lists the subscribers of a service")
@@ -113,19 +116,19 @@ public record ServiceReadEndpoints(
                         .takes(SERVICE, SUBSCRIBERS_PAGE, AGGREGATION)
                         .async(this::subscribers),
                 put(
-                                USER,
+                                APPLICATION,
                                 "Shows a checksum of a service. The value differs from the checksum"
                                         + " that Nacos computes")
                         .at("/v1/ns/service/checksum")
                         .takes(SERVICE)
                         .immediate(this::checksum),
-                get(USER, "Lists the types of selectors")
+                get(APPLICATION, "Lists the types of selectors")
                         .at(
                                 "/v1/ns/service/selector/types",
                                 "/v3/admin/ns/service/selector/types",
                                 "/v3/console/ns/service/selector/types")
                         .immediate(ServiceReadEndpoints::selectors),
-                get(USER, "Lists the types of health checks with their settings")
+                get(APPLICATION, "Lists the types of health checks with their settings")
                         .at("/v1/ns/health/checkers", "/v3/admin/ns/health/checkers")
                         .immediate(request -> Responses.json(request, NamingJson.checkers())));
     }

@@ -1,6 +1,6 @@
 package dev.pharos.server.api.naming;
 
-import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Api.NAMING_V1;
 import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.naming.NamingParams.METADATA;
@@ -53,19 +53,21 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                post(USER, "Creates a service")
+                post(APPLICATION, "Creates a service")
                         .at(PATHS)
                         .takes(SERVICE, CREATED)
                         .async(Responses.okAfter(this::create)),
-                put(USER, "Changes a service")
+                put(APPLICATION, "Changes a service")
                         .at(PATHS)
                         .takes(SERVICE, CHANGED)
                         .async(Responses.okAfter(this::update)),
-                delete(USER, "Removes a service that has no instances")
+                delete(APPLICATION, "Removes a service that has no instances")
                         .at(PATHS)
                         .takes(SERVICE)
                         .async(Responses.okAfter(r -> catalog.remove(r.caller(), r.get(SERVICE)))),
-                put(USER, "Sets the health check and the metadata for one cluster of a service")
+                put(
+                                APPLICATION,
+                                "Sets the health check and the metadata for one cluster of a service")
                         .at(
                                 "/v1/ns/cluster",
                                 "/v3/admin/ns/cluster",

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.node;
 
 import static dev.pharos.server.api.endpoint.Access.ANYONE;
+import static dev.pharos.server.api.endpoint.Access.NEIGHBOUR;
 
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -46,7 +47,7 @@ public record ActuatorEndpoints(
                         .immediate(r -> durable(r.call())));
         if (figures.isPresent()) {
             all.add(
-                    get(ANYONE, "Returns the metrics for Prometheus")
+                    get(NEIGHBOUR, "Returns the metrics for Prometheus")
                             .at("/actuator/prometheus")
                             .blocking(_ -> figures.get().get()));
         }

@@ -1,6 +1,6 @@
 package dev.pharos.server.api.node;
 
-import static dev.pharos.server.api.endpoint.Access.LOCAL_ADMIN;
+import static dev.pharos.server.api.endpoint.Access.ALWAYS_ADMIN;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
@@ -25,9 +25,6 @@ import java.util.concurrent.Executor;
  * Takes backups, and handles the recovery after the database has lost configurations. Nacos has no
  * such endpoints.
  *
- * <p>A script can take a backup without a login. But the backup includes the accounts only if the
- * caller is logged in as an administrator.
- *
  * @param database the recovery operations for the database, or empty if the node has no database
  * @param tasks the executor for work that may block
  */
@@ -44,19 +41,19 @@ public record BackupEndpoints(
     public List<Endpoint> endpoints() {
         return List.of(
                 post(
-                                LOCAL_ADMIN,
+                                ALWAYS_ADMIN,
                                 "Downloads a backup. The command pharos backup uses this endpoint")
                         .at("/v1/pharos/backup")
                         .async(this::backup),
                 post(
-                                LOCAL_ADMIN,
+                                ALWAYS_ADMIN,
                                 "Writes this node's copy of the configurations back to the"
                                         + " database. Use it after the database has lost"
                                         + " configurations")
                         .at("/v1/pharos/database/write-back")
                         .blocking(_ -> writeBack()),
                 post(
-                                LOCAL_ADMIN,
+                                ALWAYS_ADMIN,
                                 "Accepts that the database has lost configurations. The node then"
                                         + " serves what the database contains now")
                         .at("/v1/pharos/database/accept-loss")
@@ -85,15 +82,12 @@ public record BackupEndpoints(
     }
 
     private WrittenBody stream(BackupSource.Backup backup, HttpCall call) {
-        boolean hasAccounts = !call.principal().user().isEmpty();
-        WrittenBody.Content content =
-                hasAccounts ? backup::writeTo : backup::writeWithoutAccountsTo;
         return WrittenBody.start(
                 call,
                 tasks,
                 out -> {
                     try (backup) {
-                        content.writeTo(out);
+                        backup.writeTo(out);
                     }
                 });
     }

@@ -2,6 +2,8 @@ package dev.pharos.server.api.node;
 
 import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.Access.ANYONE;
+import static dev.pharos.server.api.endpoint.Access.MEMBERS;
+import static dev.pharos.server.api.endpoint.Access.NEIGHBOUR;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.endpoint.Field.textOrJson;
@@ -82,18 +84,18 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
     public List<Endpoint> endpoints() {
         return List.of(
                 get(
-                                ANYONE,
+                                NEIGHBOUR,
                                 "Lists the reachable nodes, one per line. Clients can use this"
                                         + " endpoint as their address server")
                         .at("/serverlist")
                         .immediate(_ -> serverList()),
-                get(ADMIN, "Shows this node")
+                get(MEMBERS, "Shows this node")
                         .at(
                                 "/v1/core/cluster/self",
                                 "/v2/core/cluster/node/self",
                                 "/v3/admin/core/cluster/node/self")
                         .immediate(this::self),
-                get(ADMIN, "Lists the nodes with their roles")
+                get(MEMBERS, "Lists the nodes with their roles")
                         .at(
                                 "/v1/core/cluster/nodes",
                                 "/v2/core/cluster/node/list",
@@ -101,12 +103,12 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
                                 "/v3/console/core/cluster/nodes")
                         .takes(ADDRESS_START, STATE)
                         .immediate(this::nodes),
-                get(ADMIN, "Lists the addresses of the nodes")
+                get(MEMBERS, "Lists the addresses of the nodes")
                         .at("/v1/core/cluster/simple/nodes")
                         .immediate(_ -> addresses()),
                 get(ANYONE, "Always returns UP, even if the node refuses writes of persistent data")
                         .at("/v1/core/cluster/health")
-                        .alsoFor(ADMIN, "/v2/core/cluster/node/self/health")
+                        .alsoFor(MEMBERS, "/v2/core/cluster/node/self/health")
                         .immediate(ClusterEndpoints::up),
                 post(
                                 ADMIN,

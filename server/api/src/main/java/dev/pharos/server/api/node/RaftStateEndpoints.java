@@ -1,6 +1,6 @@
 package dev.pharos.server.api.node;
 
-import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.Access.MEMBERS;
 import static dev.pharos.server.api.endpoint.CommonParams.REQUIRED_PAGE;
 import static dev.pharos.server.api.endpoint.Field.text;
 
@@ -55,23 +55,23 @@ public record RaftStateEndpoints(
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(ADMIN, "Shows the role and term of each node")
+                get(MEMBERS, "Shows the role and term of each node")
                         .at("/v1/ns/raft/state")
                         .immediate(this::peers),
-                get(ADMIN, "Shows the role and term of this node")
+                get(MEMBERS, "Shows the role and term of this node")
                         .at("/v1/ns/raft/peer", "/v1/ns/operator/cluster/state")
                         .immediate(this::own),
-                get(ADMIN, "Shows the leader").at("/v1/ns/raft/leader").immediate(this::leader),
-                get(ADMIN, "Lists the role and term of each node, with pagination")
+                get(MEMBERS, "Shows the leader").at("/v1/ns/raft/leader").immediate(this::leader),
+                get(MEMBERS, "Lists the role and term of each node, with pagination")
                         .at("/v1/ns/operator/cluster/states")
                         .takes(REQUIRED_PAGE, KEYWORD)
                         .immediate(this::page),
-                get(ADMIN, "Lists the nodes, and whether they are alive")
+                get(MEMBERS, "Lists the nodes, and whether they are alive")
                         .at("/v1/ns/operator/servers", "/v1/ns/ops/servers")
                         .takes(HEALTHY)
                         .immediate(this::servers),
                 get(
-                                ADMIN,
+                                MEMBERS,
                                 "Lists the nodes by site (data center). In Pharos, all nodes belong"
                                         + " to the same site")
                         .at("/v1/ns/operator/distro/status", "/v1/ns/ops/distro/status")

@@ -2,6 +2,7 @@ package dev.pharos.server.api.node;
 
 import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.Access.ANYONE;
+import static dev.pharos.server.api.endpoint.Access.NEIGHBOUR;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
 
@@ -55,8 +56,8 @@ public record StateEndpoints(
     /** The warning that consoles show above the login form if clients need no login. */
     private static final Phrase OPEN =
             new Phrase(
-                    "Clients need no login, so anyone who can reach this node can read and change"
-                            + " configurations. To require a login, set"
+                    "Applications need no login, so anyone in the trusted networks can read and"
+                            + " change a configuration whose name they know. To require a login, set"
                             + " nacos.core.auth.enabled=true.");
 
     private static final Param<Optional<String>> LANGUAGE =
@@ -94,10 +95,10 @@ public record StateEndpoints(
                                         + " Otherwise returns DOWN with the reason")
                         .at("/v1/cs/health")
                         .immediate(_ -> writeHealth()),
-                get(ANYONE, "Shows the node's mode, login settings and limits")
+                get(NEIGHBOUR, "Shows the node's mode, login settings and limits")
                         .at(STATE_PATH, "/v3/console/server/state", "/v3/admin/core/state")
                         .immediate(this::showState),
-                get(ANYONE, "Returns the notice for the login page of a console")
+                get(NEIGHBOUR, "Returns the notice for the login page of a console")
                         .at("/v1/console/server/announcement", "/v3/console/server/announcement")
                         .takes(LANGUAGE)
                         .immediate(this::announcement),

@@ -84,7 +84,7 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
                         .confirms(r -> protections.unprotect(r.caller(), r.get(MARKED))),
                 get(USER, "Lists the namespaces that refuse content with syntax errors")
                         .atOps("/namespace/syntax-check")
-                        .answersList(CheckedNamespace.class, _ -> checked()),
+                        .answersList(CheckedNamespace.class, this::checked),
                 put(
                                 ADMIN,
                                 "Turns on the syntax check of a namespace. Every API then refuses"
@@ -99,7 +99,7 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
     }
 
     private List<ProtectionStatus> list(Request r) {
-        return protections.all().stream().map(one -> status(r, one)).toList();
+        return protections.all(r.caller()).stream().map(one -> status(r, one)).toList();
     }
 
     private ProtectionStatus status(Request r, Protection one) {
@@ -107,8 +107,8 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
         return new ProtectionStatus(one.namespace(), one.color(), one.exemptRoles(), isExempt);
     }
 
-    private List<CheckedNamespace> checked() {
-        return protections.syntaxChecked().stream().map(CheckedNamespace::new).toList();
+    private List<CheckedNamespace> checked(Request r) {
+        return protections.syntaxChecked(r.caller()).stream().map(CheckedNamespace::new).toList();
     }
 
     private HttpResponse protect(Request r) {

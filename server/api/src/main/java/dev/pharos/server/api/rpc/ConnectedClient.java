@@ -63,6 +63,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private final GrpcConnection connection;
     private final ConnectionLogin login;
     private volatile @Nullable ParsedIp parsedIp;
+    private final String socketIp;
     private final ClientId id;
     private final RpcDispatcher.Services services;
     private final ListEncoder encoder;
@@ -105,13 +106,11 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
             GrpcConnection connection, RpcDispatcher.Services services, ListEncoder encoder) {
         this.connection = connection;
         this.login = new ConnectionLogin(connection);
+        this.socketIp = connection.remote().getAddress().getHostAddress();
         this.id = ClientId.connection(connection.id());
         this.services = services;
         this.encoder = encoder;
-        this.visit =
-                services.configs()
-                        .stays()
-                        .open(subscriber(), connection.remote().getAddress().getHostAddress());
+        this.visit = services.configs().stays().open(subscriber(), socketIp);
         this.cache = new JavaClientCache(connection, services.runtime(), listenedConfigs);
     }
 
@@ -139,8 +138,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         String reported = connection.setup().clientIp();
         ParsedIp last = parsedIp;
         if (last == null || !last.reported.equals(reported)) {
-            String remote = connection.remote().getAddress().getHostAddress();
-            last = new ParsedIp(reported, IpAddressParser.parse(reported).orElse(remote));
+            last = new ParsedIp(reported, IpAddressParser.parse(reported).orElse(socketIp));
             parsedIp = last;
         }
         return last.ip;
@@ -196,7 +194,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
     /** Returns the caller of a request that has not been authenticated yet. */
     Caller caller() {
-        return new Caller(ip(), connection.setup().clientVersion(), app(), "");
+        return new Caller(ip(), connection.setup().clientVersion(), app(), "").from(socketIp);
     }
 
     BufferBudget.Holding holding() {

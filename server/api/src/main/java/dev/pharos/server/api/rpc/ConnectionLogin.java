@@ -1,6 +1,7 @@
 package dev.pharos.server.api.rpc;
 
 import dev.pharos.core.naming.ConnectionEnd;
+import dev.pharos.server.api.endpoint.AccessTable;
 import dev.pharos.server.api.grpc.GrpcConnection;
 import dev.pharos.server.spi.Principal;
 import java.util.Map;
@@ -18,6 +19,14 @@ public final class ConnectionLogin implements Principal.Observed.Connection {
 
     ConnectionLogin(GrpcConnection connection) {
         this.connection = connection;
+    }
+
+    /** Returns where the requests come from. A web page cannot send gRPC requests. */
+    AccessTable.Source source() {
+        return new AccessTable.Source(
+                connection.remote().getAddress(),
+                connection.forwardedAddresses(),
+                Optional.empty());
     }
 
     /** Records the principal of a request, and returns it. */

@@ -63,16 +63,6 @@ public final class RpcDispatcher implements PayloadHandler, ProviderConnections 
      */
     private final ListEncoder listEncoder;
 
-    /** Identifies the user of a request. Implementations must be thread-safe and must not block. */
-    public interface PayloadAuthenticator {
-        /**
-         * Returns the caller with its principal. If a required token is missing or invalid, an
-         * {@code Unauthenticated} fault is thrown or fails the stage.
-         */
-        CompletionStage<Caller> authenticate(
-                Payload request, Caller anonymous, ConnectionLogin connection);
-    }
-
     /**
      * The services that the handlers call.
      *
@@ -98,7 +88,7 @@ public final class RpcDispatcher implements PayloadHandler, ProviderConnections 
             AgentService agents,
             AssetService assets,
             PushCounter pushes,
-            PayloadAuthenticator authenticator) {}
+            RpcAuthenticator authenticator) {}
 
     public RpcDispatcher(Services services) {
         this.services = services;
@@ -235,7 +225,8 @@ public final class RpcDispatcher implements PayloadHandler, ProviderConnections 
             throw new RequestRefusedException(301, "the connection has ended");
         }
         client.setUsed();
-        CompletableFuture<Caller> caller = authenticate(client, request);
+        CompletableFuture<Caller> caller =
+                services.authenticator().authenticate(client, request, json).toCompletableFuture();
         if (caller.isDone()) {
             return dispatch(answerer, client, caller, request, json);
         }
@@ -243,16 +234,6 @@ public final class RpcDispatcher implements PayloadHandler, ProviderConnections 
         return caller.handleAsync(
                         (_, _) -> dispatch(answerer, client, caller, request, json), from::onLoop)
                 .thenCompose(response -> response);
-    }
-
-    private CompletableFuture<Caller> authenticate(ConnectedClient client, Payload request) {
-        try {
-            return services.authenticator()
-                    .authenticate(request, client.caller(), client.login())
-                    .toCompletableFuture();
-        } catch (FaultException refused) {
-            return CompletableFuture.failedFuture(refused);
-        }
     }
 
     /** Answers a request whose authentication has succeeded or failed. */

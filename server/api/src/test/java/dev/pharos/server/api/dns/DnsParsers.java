@@ -11,6 +11,7 @@ import dev.pharos.server.spi.log.CatchUpStatus;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ public final class DnsParsers {
     private DnsParsers() {}
 
     public static List<Parser> all() {
-        Responder responder = new Responder(zone(2, CatchUpStatus.CAUGHT_UP), _ -> {});
+        Responder responder = new Responder(zone(2, CatchUpStatus.CAUGHT_UP), _ -> true, _ -> {});
         return List.of(
                 Parser.of(
                         "dns-query",
@@ -29,6 +30,7 @@ public final class DnsParsers {
                                 responder
                                         .respond(
                                                 Unpooled.wrappedBuffer(input),
+                                                InetAddress.getLoopbackAddress(),
                                                 true,
                                                 UnpooledByteBufAllocator.DEFAULT)
                                         .ifPresent(ByteBuf::release),

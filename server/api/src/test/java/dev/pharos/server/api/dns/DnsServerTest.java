@@ -168,7 +168,14 @@ final class DnsServerTest {
 
     private void start(int instances, DnsServer.Limits limits) throws IOException {
         Zone zone = DnsParsers.zone(instances, CatchUpStatus.of(() -> stale, () -> incomplete));
-        var _ = DnsServer.start(loops, new DnsServer.Port(address, "port"), limits, zone, _ -> {});
+        var _ =
+                DnsServer.start(
+                        loops,
+                        new DnsServer.Port(address, "port"),
+                        limits,
+                        zone,
+                        _ -> true,
+                        _ -> {});
     }
 
     /** Sends datagrams, and returns the first response. */

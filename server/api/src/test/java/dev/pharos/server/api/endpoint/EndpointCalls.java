@@ -15,7 +15,7 @@ public final class EndpointCalls {
 
     public static List<Route> routes(Endpoints... classes) {
         return Operation.of("Test", classes).stream()
-                .map(one -> one.route("/nacos", Authenticator.NONE))
+                .map(one -> one.route("/nacos", _ -> Authenticator.NONE))
                 .toList();
     }
 

@@ -103,7 +103,7 @@ public final class OpenApi {
         List<Variant> variants = operation.variants();
         json.texts("tags", List.of(operation.subject()))
                 .text("summary", variants.getLast().endpoint().summary())
-                .text("x-access", operation.access().name())
+                .text("x-access", variants.getLast().access().name())
                 .text("x-mode", variants.getLast().endpoint().mode().name());
         if (variants.size() > 1) {
             json.text(

@@ -1,6 +1,5 @@
 package dev.pharos.server.api.endpoint;
 
-import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Field.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -56,7 +55,6 @@ final class OperationTest implements Endpoints {
                 List.of(
                         List.of(plain, plain),
                         List.of(at(USER).when(ALL).immediate(_ -> answer(""))),
-                        List.of(plain, at(ADMIN).when(ALL).immediate(_ -> answer(""))),
                         List.of(plain, at(USER).when(ALL).blocking(_ -> answer(""))))) {
             assertThatThrownBy(() -> Operation.of("Test", () -> wrong))
                     .hasMessageStartingWith("GET /x needs ");

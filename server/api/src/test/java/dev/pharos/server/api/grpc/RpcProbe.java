@@ -1,7 +1,10 @@
 package dev.pharos.server.api.grpc;
 
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -55,6 +58,31 @@ public final class RpcProbe implements AutoCloseable {
                         .usePlaintext()
                         .flowControlWindow(WINDOW_BYTES)
                         .maxInboundMessageSize(64 << 20)
+                        .build());
+    }
+
+    /** Creates a client whose calls have a header, as a proxy adds it. */
+    public static RpcProbe behindProxy(int port, String header, String value) {
+        Metadata headers = new Metadata();
+        headers.put(Metadata.Key.of(header, Metadata.ASCII_STRING_MARSHALLER), value);
+        ClientInterceptor adding =
+                new ClientInterceptor() {
+                    @Override
+                    public <Q, A> ClientCall<Q, A> interceptCall(
+                            MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+                        return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+                            @Override
+                            public void start(Listener<A> listener, Metadata own) {
+                                own.merge(headers);
+                                super.start(listener, own);
+                            }
+                        };
+                    }
+                };
+        return new RpcProbe(
+                NettyChannelBuilder.forAddress("127.0.0.1", port)
+                        .usePlaintext()
+                        .intercept(adding)
                         .build());
     }
 

@@ -55,7 +55,8 @@ final class MessageBindingTest {
                         Json.parse(
                                         """
                                         {"namespaceId": "public", "groupName": "G", "dataId": "d",
-                                         "user": "ann", "ip": "ip", "at": 7, "isOn": true,
+                                         "user": "ann", "ip": "ip", "connectionIp": "ip",
+                                         "at": 7, "isOn": true,
                                          "reason": "why", "reasonZh": "translated",
                                          "services": [{"namespaceId": "dev", "groupName": "G",
                                            "serviceName": "s"}],

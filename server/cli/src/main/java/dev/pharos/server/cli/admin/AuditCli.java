@@ -75,7 +75,7 @@ public final class AuditCli implements Callable<Integer> {
         command.listing(changes)
                 .column(new Phrase("TIME"), one -> Words.time(one.number("time", 0)))
                 .column(new Phrase("USER"), one -> BuiltInUsers.describe(one.text("user", "")))
-                .column(new Phrase("ADDRESS"), one -> one.text("ip", ""))
+                .column(new Phrase("ADDRESS"), AuditCli::address)
                 .column(Phrase.inContext("stored change", "CHANGE"), one -> one.phrase("change"))
                 .print();
         long total = page.map(data -> data.number("totalCount", 0)).orElse(0L);
@@ -93,5 +93,13 @@ public final class AuditCli implements Callable<Integer> {
         return text.isEmpty()
                 ? Optional.empty()
                 : Optional.of(TimeArgument.parse(option, text.get()));
+    }
+
+    private static Object address(JsonObject change) {
+        String ip = change.text("ip", "");
+        String connection = change.text("connectionIp", ip);
+        return connection.equals(ip)
+                ? ip
+                : new Phrase("{ip} via {connection}").with("ip", ip).with("connection", connection);
     }
 }

@@ -19,20 +19,20 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Command {@code login-report}: lists the clients that would be refused if logins were required.
+ * Command {@code login-report}: lists the clients that are refused, or would be refused if logins
+ * were required.
  */
 @Command(
         name = "login-report",
         description = {
-            "List the clients that would be refused if logins were required.",
-            "The nodes need the setting pharos.auth.report-only=true."
+            "List the clients that the nodes have refused for their login or their permissions.",
+            "With pharos.auth.report-only=true, also list the clients that would be refused if logins were required."
         },
         footer = {
             "  pharos login-report",
             "  pharos login-report --clear",
             "",
-            "The exit code is 0 if the report is complete and empty, and 1 otherwise.",
-            "A node that requires logins already adds nothing to the report."
+            "The exit code is 0 if the report is complete and empty, and 1 otherwise."
         })
 public final class LoginReportCli implements Callable<Integer> {
     private static final String PATH = "/login-report";
@@ -68,6 +68,7 @@ public final class LoginReportCli implements Callable<Integer> {
                                     one.connected()
                                             ? new Phrase("connected")
                                             : Words.time(one.lastAt()))
+                    .column(new Phrase("REFUSED"), LoginReport.Entry::refused)
                     .column(new Phrase("USER"), one -> user(one.client()))
                     .print();
         }
@@ -99,9 +100,12 @@ public final class LoginReportCli implements Callable<Integer> {
     }
 
     private static Object lacks(LoginReport.Entry entry) {
-        return entry.action().isEmpty()
+        if (!entry.action().isEmpty()) {
+            return entry.action() + " " + entry.resource();
+        }
+        return entry.resource().isEmpty()
                 ? new Phrase("a login")
-                : entry.action() + " " + entry.resource();
+                : new Phrase("a login for {request}").with("request", entry.resource());
     }
 
     private static Object user(LoginReport.Client client) {
@@ -118,15 +122,11 @@ public final class LoginReportCli implements Callable<Integer> {
                             + " node.");
         }
         return switch (node.mode()) {
-            case REPORT_ONLY -> new Phrase("The node {node} has recorded requests since {time}.");
-            case ENFORCED ->
-                    new Phrase(
-                            "The node {node} requires logins already, and does not list the"
-                                    + " clients that it refuses.");
+            case REPORT_ONLY, ENFORCED ->
+                    new Phrase("The node {node} has recorded requests since {time}.");
             case OFF ->
                     new Phrase(
-                            "The node {node} records nothing. Set"
-                                    + " pharos.auth.report-only=true, and restart it.");
+                            "The node {node} has recorded refusals since {time}. To also find the clients that would be refused if logins were required, set pharos.auth.report-only=true, and restart the node.");
             case UNKNOWN ->
                     new Phrase(
                             "The node {node} has not answered. It is unreachable, or runs"

@@ -7,6 +7,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.UnconfirmedInstance;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.spi.login.LoginReport;
 import dev.pharos.server.spi.naming.UnconfirmedReasons;
 import java.util.List;
 import java.util.Locale;
@@ -41,6 +42,25 @@ final class EventText {
                 .orElse(Phrase.EMPTY)
                 .map(Words::withLocalTimes)
                 .plus(event.object("change").map(EventText::change).orElse(Phrase.EMPTY));
+    }
+
+    /** Describes the refused requests of one client for a service. */
+    static Phrase refusal(LoginReport.Entry entry) {
+        LoginReport.Client client = entry.client();
+        Phrase text =
+                entry.action().equals("r")
+                        ? new Phrase("refused reads from {client}: {count} until {time} ({reason})")
+                        : new Phrase(
+                                "refused registrations or heartbeats from {client}: {count} until {time} ({reason})");
+        return text.with("client", client.name())
+                .with("count", entry.refused())
+                .with("time", Words.time(entry.lastAt()))
+                .with(
+                        "reason",
+                        client.user().isEmpty()
+                                ? client.failure()
+                                : new Phrase("the user {name} lacks the permission")
+                                        .with("name", client.user()));
     }
 
     private static Phrase change(JsonObject change) {

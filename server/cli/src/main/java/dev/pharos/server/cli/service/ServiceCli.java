@@ -16,6 +16,7 @@ import dev.pharos.server.cli.output.Listing;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.spi.PhrasedException;
+import dev.pharos.server.spi.login.LoginReport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -242,8 +243,10 @@ public final class ServiceCli {
         JsonObject history = data(command, "/v3/admin/ns/service/history", query.parameters());
         List<JsonObject> events = history.objects("pageItems");
         List<String> silent = history.texts("silentNodes");
+        List<JsonObject> refused = history.objects("refusedClients");
         boolean isUnknown =
                 events.isEmpty()
+                        && refused.isEmpty()
                         && silent.isEmpty()
                         && command.node()
                                 .find("/v2/ns/service", query.service.parameters())
@@ -253,6 +256,7 @@ public final class ServiceCli {
             command.result(
                     json ->
                             json.objects("events", events, JsonWriter::members)
+                                    .objects("refusedClients", refused, JsonWriter::members)
                                     .texts("silentNodes", silent));
             return status;
         }
@@ -265,6 +269,7 @@ public final class ServiceCli {
                     .column(REASON, EventText::reason)
                     .print();
         }
+        refused.forEach(one -> command.line(EventText.refusal(one.as(LoginReport.Entry.class))));
         long older = history.number("totalCount", 0) - events.size();
         if (older > 0) {
             command.note(

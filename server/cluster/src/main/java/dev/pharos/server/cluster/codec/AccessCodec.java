@@ -42,7 +42,6 @@ final class AccessCodec {
 
     static SubjectCodec<AccessCommand, AccessView> create() {
         SubjectCodec<AccessCommand, AccessView> codec = new SubjectCodec<>(AccessState.SUBJECT);
-        codec.setSecret();
         codec.head(9, AccessCodec::counters);
         codec.parts(USER, view -> view.users().values(), AccessCodec::user, AccessView::with);
         codec.parts(

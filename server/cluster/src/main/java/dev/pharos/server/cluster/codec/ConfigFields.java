@@ -75,7 +75,7 @@ public final class ConfigFields {
 
     static void author(ByteWriter out, Author author) {
         out.text(author.user());
-        out.text(author.ip());
+        out.text(author.addresses());
     }
 
     static Author author(ByteReader in) {

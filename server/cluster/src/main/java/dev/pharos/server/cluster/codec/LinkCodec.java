@@ -27,7 +27,6 @@ final class LinkCodec {
 
     static SubjectCodec<LinkCommand, LinkView> create() {
         SubjectCodec<LinkCommand, LinkView> codec = new SubjectCodec<>(LinkState.SUBJECT);
-        codec.setSecret(); // Only administrators may see links.
         codec.writeWith(LinkCodec::writeParts);
         codec.readWith(ENTRY, (view, in) -> view.with(in.read(LinkCodec::entry)));
         codec.readWith(PASSWORD, (view, in) -> addPassword(view, in.text(), in.text()));

@@ -28,7 +28,6 @@ public final class SubjectCodec<C extends Command<?>, V> {
     private final Variants<C> commands = new Variants<>("a command of the unknown type");
     private final List<BiConsumer<V, Parts>> partWriters = new ArrayList<>();
     private final Map<Integer, BiFunction<V, ByteReader, V>> partReaders = new HashMap<>();
-    private boolean isSecret;
 
     /** Encodes the parts of a snapshot and passes them to a consumer. */
     public record Parts(Consumer<byte[]> to) {
@@ -48,11 +47,6 @@ public final class SubjectCodec<C extends Command<?>, V> {
 
     public SubjectCodec(Subject<C, V> subject) {
         this.subject = subject;
-    }
-
-    /** Declares that the state has secrets. A backup that is taken without a login omits it. */
-    public void setSecret() {
-        isSecret = true;
     }
 
     /** Returns the table of command formats. Add every command of the subject to this table. */
@@ -92,10 +86,6 @@ public final class SubjectCodec<C extends Command<?>, V> {
 
     Subject<C, V> subject() {
         return subject;
-    }
-
-    boolean isSecret() {
-        return isSecret;
     }
 
     boolean hasKind(int kind) {

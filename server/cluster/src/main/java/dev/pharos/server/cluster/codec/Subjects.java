@@ -52,14 +52,6 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
         return codecs.stream().<Subject<?, ?>>map(SubjectCodec::subject).toList();
     }
 
-    /**
-     * Returns whether a snapshot part belongs to an area of the state that contains secrets, such
-     * as accounts.
-     */
-    public boolean isSecret(ByteBuffer part) {
-        return codecs.stream().anyMatch(codec -> codec.hasKind(kind(part)) && codec.isSecret());
-    }
-
     /** Returns whether a snapshot part contains a user (with roles) or a permission. */
     public static boolean isUserOrPermission(ByteBuffer part) {
         return kind(part) == AccessCodec.USER || kind(part) == AccessCodec.PERMISSION;

@@ -24,7 +24,6 @@ final class WebhookCodec {
 
     static SubjectCodec<WebhookCommand, WebhookView> create() {
         SubjectCodec<WebhookCommand, WebhookView> codec = new SubjectCodec<>(WebhookState.SUBJECT);
-        codec.setSecret(); // Webhook URLs contain access tokens.
         codec.head(18, WebhookCodec::position);
         codec.parts(19, view -> view.entries().values(), WebhookCodec::entry, WebhookView::with);
         codec.parts(20, view -> view.queue().values(), WebhookCodec::queued, WebhookView::with);

@@ -1,8 +1,6 @@
 package dev.pharos.server.cluster.query;
 
-import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.codec.Formats;
@@ -15,41 +13,44 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Exchanges login reports between nodes. A query fails if the other node runs a release without
- * login reports.
+ * Exchanges login reports between nodes. A query fails if the other node runs an earlier release.
  */
 public final class PeerLoginReports {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    private static final PeerQuery<Boolean, LoginReport> REPORT =
+    private static final PeerQuery<LoginReport.Query, LoginReport> REPORT =
             new PeerQuery<>(
-                    PeerNetwork.Topic.LOGIN_REPORT, 1, Formats.FLAG, PeerLoginReports::report);
-
+                    PeerNetwork.Topic.LOGIN_REPORT,
+                    2,
+                    PeerLoginReports::query,
+                    PeerLoginReports::report);
     private static final Format<Phrase> FAILURE =
-            Format.of(ByteWriter::english, in -> in.untilCode(ForeignText.of(in.text())));
+            Formats.TEXT.convert(Phrase::decode, Phrase::encode);
 
     private PeerLoginReports() {}
 
     /**
      * Starts to answer the queries of other nodes.
      *
-     * @param here returns the report of this node. Its argument says whether to clear the report
-     *     first.
+     * @param here returns the report of this node
      */
     public static LoginReport.Peers open(
-            PeerNetwork network, Function<Boolean, CompletionStage<LoginReport>> here) {
+            PeerNetwork network, Function<LoginReport.Query, CompletionStage<LoginReport>> here) {
         PeerQuery.serve(network, List.of(new Handler<>(REPORT, here)));
-        return (node, clears) -> REPORT.ask(network, node, clears, TIMEOUT);
+        return (node, query) -> REPORT.ask(network, node, query, TIMEOUT);
+    }
+
+    private static LoginReport.Query query(Fields<LoginReport.Query> io) {
+        return new LoginReport.Query(
+                io.flag(LoginReport.Query::clears),
+                io.optional(LoginReport.Query::resource, Formats.TEXT));
     }
 
     private static LoginReport report(Fields<LoginReport> io) {
-        LoginReport report =
-                new LoginReport(
-                        io.constant(LoginReport::mode, LoginReport.Mode.class),
-                        io.int64(LoginReport::sinceMillis),
-                        io.flag(LoginReport::isTruncated),
-                        io.list(LoginReport::entries, PeerLoginReports::entry));
-        io.codes();
-        return report;
+        return new LoginReport(
+                io.constant(LoginReport::mode, LoginReport.Mode.class),
+                io.int64(LoginReport::sinceMillis),
+                io.flag(LoginReport::isTruncated),
+                io.list(LoginReport::entries, PeerLoginReports::entry));
     }
 
     private static LoginReport.Entry entry(Fields<LoginReport.Entry> io) {
@@ -58,7 +59,8 @@ public final class PeerLoginReports {
                 io.text(LoginReport.Entry::action),
                 io.text(LoginReport.Entry::resource),
                 io.int64(LoginReport.Entry::lastAt),
-                io.flag(LoginReport.Entry::connected));
+                io.flag(LoginReport.Entry::connected),
+                io.int64(LoginReport.Entry::refused));
     }
 
     private static LoginReport.Client client(Fields<LoginReport.Client> io) {

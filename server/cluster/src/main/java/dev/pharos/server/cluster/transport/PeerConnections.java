@@ -356,16 +356,28 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
         return CompletableFuture.failedStage(new UnreachableException(reason));
     }
 
+    /** Returns whether the address belongs to a node that this node connects to. Thread-safe. */
+    public boolean isOfPeer(InetAddress remote) {
+        synchronized (connectors) {
+            return connectors.values().stream().anyMatch(connector -> connector.hasAddress(remote));
+        }
+    }
+
     /**
-     * Returns whether the address is a loopback address, or belongs to a node that this node
-     * connects to.
+     * Returns whether a caller without a secret may be a node of the list. A loopback address
+     * counts only if the list is on loopback, because every caller behind a sidecar has such an
+     * address.
      */
     boolean expects(InetAddress remote) {
         synchronized (connectors) {
-            return remote.isLoopbackAddress()
-                    || connectors.values().stream()
-                            .anyMatch(connector -> connector.hasAddress(remote));
+            return isOfPeer(remote) || (remote.isLoopbackAddress() && isListOnLoopback());
         }
+    }
+
+    private boolean isListOnLoopback() {
+        return self.address().isLoopback()
+                || (!connectors.isEmpty()
+                        && connectors.values().stream().allMatch(PeerConnector::isOnLoopback));
     }
 
     /**

@@ -153,6 +153,11 @@ final class PeerConnector {
         return addresses.contains(address);
     }
 
+    /** Returns whether the target resolves to a loopback address. Thread-safe. */
+    boolean isOnLoopback() {
+        return addresses.stream().anyMatch(InetAddress::isLoopbackAddress);
+    }
+
     /**
      * Returns whether the target's address is still unknown, and may be the caller's. Thread-safe.
      */

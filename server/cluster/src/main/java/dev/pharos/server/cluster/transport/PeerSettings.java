@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param key the name of the setting for the peer port. It is used in the error message if the port
  *     cannot be opened.
  * @param secret the secret that all nodes of the cluster share. Without a secret, connections are
- *     accepted only from loopback addresses and from the nodes that this node connects to.
+ *     accepted only from the addresses of the nodes that this node connects to.
  * @param previousSecret the secret that is accepted too, while the operator changes the secret. An
  *     empty text accepts nodes without a secret.
  * @param pingInterval the interval at which each peer is pinged

@@ -323,6 +323,20 @@ final class PeerConnectionsTest {
     }
 
     @Test
+    void trustsLoopbackOnlyIfTheListIsOnLoopback() {
+        Handshake caller = greeting("two", 2, Optional.empty());
+        InetAddress sidecar = InetAddress.ofLiteral("127.0.0.6");
+        var elsewhere =
+                new Handshake(
+                        id("one"), 1, Optional.empty(), new NodeAddress("192.0.2.1", 1), 2, 3);
+        PeerConnections behindSidecar =
+                node(settings(0, Optional.empty(), LONG.toMillis()), elsewhere);
+
+        assertThat(behindSidecar.listener.refusalOfAddress(caller, sidecar)).isPresent();
+        assertThat(node("three", 3).listener.refusalOfAddress(caller, sidecar)).isEmpty();
+    }
+
+    @Test
     void remembersAShutdownAfterThePortHasFallenSilent() throws Exception {
         PeerConnections one = nodeWithShortSilence();
         PeerConnections two = node("two", 2);

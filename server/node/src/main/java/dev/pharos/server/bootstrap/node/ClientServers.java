@@ -13,7 +13,6 @@ import dev.pharos.server.api.udp.PushStatistics;
 import dev.pharos.server.api.udp.UdpSubscriptions;
 import dev.pharos.server.bootstrap.ports.ListenPorts;
 import dev.pharos.server.bootstrap.ports.TlsPorts;
-import dev.pharos.server.bootstrap.services.AccountServices;
 import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.service.lock.LockService;
 import dev.pharos.server.settings.SettingKey;
@@ -61,9 +60,9 @@ record ClientServers(NodeCore node, EventLoops loops) {
     }
 
     /** Creates the gRPC API. */
-    RpcDispatcher payloads(LockService locks, PushStatistics statistics) {
+    RpcDispatcher payloads(LockService locks, PushStatistics statistics, RpcAuthenticator logins) {
         NodeServices services = node.services();
-        AccountServices accounts = services.accounts();
+
         return new RpcDispatcher(
                 new RpcDispatcher.Services(
                         node.runtime(),
@@ -81,11 +80,7 @@ record ClientServers(NodeCore node, EventLoops loops) {
                         services.agents(),
                         services.assets(),
                         statistics,
-                        new RpcAuthenticator(
-                                accounts.verifier(),
-                                accounts.access(),
-                                accounts.accountLog(),
-                                node.componentSettings().auth().clientLogins())));
+                        logins));
     }
 
     GrpcServer grpc(Optional<TlsPort> tls, PayloadHandler payloads) {

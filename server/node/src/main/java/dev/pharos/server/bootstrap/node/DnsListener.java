@@ -13,6 +13,7 @@ import dev.pharos.server.service.config.namespace.NamespaceService;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.TrustedNetworks;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.FindingWatch;
 import dev.pharos.server.spi.finding.Findings.Finding;
@@ -28,7 +29,8 @@ final class DnsListener {
 
     private DnsListener() {}
 
-    static void start(NodeCore node, EventLoops loops) throws IOException, SettingException {
+    static void start(NodeCore node, EventLoops loops, TrustedNetworks networks)
+            throws IOException, SettingException {
         NamingStateMachine naming = node.state().naming();
         DnsServer.Port port =
                 new DnsServer.Port(
@@ -52,6 +54,7 @@ final class DnsListener {
                         port,
                         DnsServer.Limits.standard(),
                         zone,
+                        networks::contains,
                         node.meters().dns()::record);
         node.onClose(server::close);
         Supplier<List<Finding>> check =

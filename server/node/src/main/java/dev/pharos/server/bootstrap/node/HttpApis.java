@@ -139,6 +139,7 @@ public final class HttpApis {
      */
     HttpApis(
             NodeCore node,
+            Logins logins,
             WebConsole console,
             RpcDispatcher payloads,
             UdpSubscriptions udp,
@@ -152,17 +153,7 @@ public final class HttpApis {
         this.settings = node.settings();
         this.health = healthShowing(() -> console.diagnosis.shownTo(_ -> false));
         AccountServices accounts = services.accounts();
-        this.authenticator =
-                new HttpAuthenticator(
-                        accounts.logins(),
-                        accounts.verifier(),
-                        accounts.access(),
-                        accounts.accountLog(),
-                        new AuthSettings(settings)
-                                .authentication(
-                                        node.components().operator().map(OperatorAccess::token)));
-        accounts.access().findTokenOwnersWith(authenticator::ownerOfToken);
-
+        this.authenticator = logins.http();
         Supplier<List<ClientConnection>> connected = () -> List.copyOf(payloads.connections());
         ClientDirectory clients =
                 console.clientDirectory(
@@ -201,7 +192,7 @@ public final class HttpApis {
         common.addAll(Operation.of("Links", new LinkEndpoints(links, Release::version)));
         common.addAll(
                 nodes(new ConnectedClients(node.view(), clients, connected), payloads, links));
-        common.addAll(console.operations(clients, transfers));
+        common.addAll(console.operations(clients, transfers, logins.reports()));
         operations.addAll(common);
         operations.addAll(ofPort(NamespaceJson.OF_2X, NacosVersion.V2));
         operations.addAll(
@@ -264,10 +255,7 @@ public final class HttpApis {
     private List<Operation> accounts(AccountServices accounts) {
         return Operation.of(
                 "Accounts",
-                new LoginEndpoints(
-                        accounts.logins(),
-                        accounts.accounts(),
-                        new AuthSettings(settings).clientLogins()),
+                new LoginEndpoints(accounts.logins(), accounts.accounts(), authenticator),
                 new AccountEndpoints(accounts.accounts(), !settings.of(SettingKeys.FIRST_ADMIN)),
                 new AuditEndpoints(accounts.audit()));
     }
@@ -313,7 +301,7 @@ public final class HttpApis {
      * resource that the caller may not read.
      */
     private NodeHealth healthFor(HttpCall call) {
-        return healthShowing(() -> console.diagnosis.shownTo(authenticator.mayRead(call)));
+        return healthShowing(() -> authenticator.findingsFor(call, console.diagnosis));
     }
 
     private NodeHealth healthShowing(Supplier<List<Diagnosis.Entry>> findings) {
@@ -369,7 +357,9 @@ public final class HttpApis {
     private Route route(Operation operation, String context) {
         Route route =
                 guardReads(
-                        operation, operation.route(context, authenticator.of(operation, context)));
+                        operation,
+                        operation.route(
+                                context, variant -> authenticator.of(operation, variant, context)));
         route = console.dataAge.over(route, ApiErrors.of(operation.api()).with(route.errorRules()));
         if (ofClients.contains(operation)) {
             route = new RemovalGate(node.readiness()).over(route);

@@ -7,9 +7,7 @@ import dev.pharos.server.api.auth.SignOnEndpoints;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.rpc.RpcDispatcher;
 import dev.pharos.server.bootstrap.services.AccountServices;
-import dev.pharos.server.bootstrap.settings.AuthSettings;
 import dev.pharos.server.bootstrap.settings.SignOnSettings;
-import dev.pharos.server.cluster.query.PeerLoginReports;
 import dev.pharos.server.oidc.OidcProvider;
 import dev.pharos.server.service.account.ApiTokenService;
 import dev.pharos.server.service.account.LoginReportService;
@@ -19,7 +17,6 @@ import dev.pharos.server.service.account.TokenExpiryWatch;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
-import dev.pharos.server.spi.login.LoginReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +45,7 @@ final class LoginFeatures {
     }
 
     /** Starts the features, and returns their HTTP operations. */
-    List<Operation> start() throws IOException, SettingException {
+    List<Operation> start(LoginReportService reports) throws IOException, SettingException {
         node.onClose(timer::close);
         var settings = new SignOnSettings(node.settings());
         settings.findings().forEach(node.findings()::report);
@@ -66,7 +63,7 @@ final class LoginFeatures {
                 new SignOnEndpoints(signOn, settings.name()),
                 new ApiTokenEndpoints(
                         new ApiTokenService(accounts.accountLog(), accounts.access())),
-                new LoginReportEndpoints(reports()));
+                new LoginReportEndpoints(reports));
     }
 
     private ProviderLogins startSignOn(SignOnSettings settings)
@@ -120,18 +117,5 @@ final class LoginFeatures {
         checkedMillis = now;
         return node.state().of(AccessState.SUBJECT).view().tokens().values().stream()
                 .anyMatch(token -> token.isExpired(now) && !token.isExpired(before));
-    }
-
-    private LoginReportService reports() {
-        var here =
-                new LoginReportService.Local(
-                        accounts.missingRights(),
-                        new AuthSettings(node.settings()).clientLogins(),
-                        runtime.tasks());
-        LoginReport.Peers peers =
-                node.cluster()
-                        .map(cluster -> PeerLoginReports.open(cluster.network(), here::read))
-                        .orElse((_, clears) -> here.read(clears));
-        return new LoginReportService(accounts.access(), node.view(), here, peers);
     }
 }

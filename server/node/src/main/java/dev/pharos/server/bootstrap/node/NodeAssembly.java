@@ -65,6 +65,7 @@ public final class NodeAssembly implements AutoCloseable {
     private NodeAssembly(NodeCore node) throws IOException, SettingException {
         this.node = node;
         NodeServices services = node.services();
+        Logins logins = Logins.start(node);
         var console = new WebConsole(node);
 
         // Create the client APIs. From here on, a failure must close the open sockets.
@@ -85,10 +86,11 @@ public final class NodeAssembly implements AutoCloseable {
                             node::refusal,
                             node.cluster());
             LockService locks = locks();
-            RpcDispatcher payloads = servers.payloads(locks, udp.statistics());
+            RpcDispatcher payloads = servers.payloads(locks, udp.statistics(), logins.grpc());
             Webhooks webhooks = new Webhooks(node);
             Links links = new Links(node, loops);
-            List<Operation> features = new ArrayList<>(new LoginFeatures(node, payloads).start());
+            List<Operation> features =
+                    new ArrayList<>(new LoginFeatures(node, payloads).start(logins.reports()));
             Endpoints encryption = node.encryption().start(node, links.service::checkDecryption);
             features.addAll(Operation.of("Encryption", encryption));
             features.addAll(Operation.of("Trends", new Trends(node, payloads).start()));
@@ -103,6 +105,7 @@ public final class NodeAssembly implements AutoCloseable {
             HttpApis httpApis =
                     new HttpApis(
                             node,
+                            logins,
                             console,
                             payloads,
                             udp,
@@ -138,7 +141,7 @@ public final class NodeAssembly implements AutoCloseable {
             console.start();
             servers.start(grpc);
             if (node.settings().of(SettingKeys.DNS_ENABLED)) {
-                DnsListener.start(node, loops);
+                DnsListener.start(node, loops, logins.table().networks());
             }
             node.onClose(() -> http.drain(DRAIN));
             http.start(node.ports().httpSocket(), ListenPorts.KEY, httpTls);

@@ -52,7 +52,8 @@ record NodeStats(
                 memory(),
                 health.isWritable(),
                 node.findings().now().stream().map(Finding::name).toList(),
-                links.statuses());
+                links.statuses(),
+                services.accounts().refusals().counts());
     }
 
     private List<NodeGauges.Memory> memory() {

@@ -34,6 +34,7 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.NacosRulesCheck;
 import dev.pharos.server.service.NamespaceNameCheck;
 import dev.pharos.server.service.ReadableCounts;
+import dev.pharos.server.service.account.LoginReportService;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigVersionService;
 import dev.pharos.server.service.config.search.ConfigCompareService;
@@ -225,7 +226,8 @@ final class WebConsole {
     }
 
     /** Creates the console endpoints that Nacos does not have. */
-    List<Operation> operations(ClientDirectory clients, ConfigTransfers transfers) {
+    List<Operation> operations(
+            ClientDirectory clients, ConfigTransfers transfers, LoginReportService reports) {
         NodeServices services = node.services();
         AccessControl access = services.accounts().access();
         NamingStateMachine naming = node.state().naming();
@@ -252,7 +254,8 @@ final class WebConsole {
                         checks,
                         history,
                         unconfirmedService()),
-                new ServiceHistoryEndpoints(history, services.catalog(), effects::at),
+                new ServiceHistoryEndpoints(
+                        history, services.catalog(), effects::at, reports::refusals),
                 new UnconfirmedEndpoints(unconfirmedService()),
                 new ConsoleConfigEndpoints(
                         services.configs(),

@@ -10,6 +10,7 @@ import dev.pharos.server.service.account.AuditRecorder;
 import dev.pharos.server.service.account.AuditService;
 import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.service.account.MissingRightsLog;
+import dev.pharos.server.service.account.RefusalLog;
 import dev.pharos.server.service.account.SessionTokens;
 import dev.pharos.server.service.account.SettingChanges;
 import dev.pharos.server.service.account.TokenVerifier;
@@ -25,6 +26,7 @@ public record AccountServices(
         SessionTokens sessions,
         TokenVerifier verifier,
         MissingRightsLog missingRights,
+        RefusalLog refusals,
         AccountService accounts,
         AuditService audit) {
     public static AccountServices of(
@@ -35,9 +37,13 @@ public record AccountServices(
             PasswordHasher hasher) {
         AccountLog accountLog = new AccountLog(runtime, log, gate);
         var missingRights = new MissingRightsLog(runtime::millis);
+        var refusals = new RefusalLog(runtime);
         AccessControl access =
                 new AccessControl(
-                        accountLog::view, new AuditRecorder(runtime, log, gate), missingRights);
+                        accountLog::view,
+                        new AuditRecorder(runtime, log, gate),
+                        missingRights,
+                        refusals::add);
         var sessions = new SessionTokens(accountLog, settings);
         var apiTokens = new ApiTokenLogins(runtime, accountLog, log);
         LoginService logins = new LoginService(runtime, accountLog, sessions, apiTokens, hasher);
@@ -48,6 +54,7 @@ public record AccountServices(
                 sessions,
                 new TokenVerifier(accountLog, sessions, apiTokens),
                 missingRights,
+                refusals,
                 new AccountService(accountLog, access, logins),
                 new AuditService(
                         accountLog,

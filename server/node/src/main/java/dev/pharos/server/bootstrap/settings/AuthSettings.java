@@ -2,24 +2,31 @@ package dev.pharos.server.bootstrap.settings;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.auth.HttpAuthenticator;
+import dev.pharos.server.api.endpoint.AccessTable;
 import dev.pharos.server.auth.TokenKey;
 import dev.pharos.server.auth.TokenSigner;
 import dev.pharos.server.service.account.SessionTokens;
+import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKey;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.TrustedNetworks;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.spi.login.LoginReport;
 import dev.pharos.server.tls.NamedFile;
 import dev.pharos.server.tls.TrustFile;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Reads the login settings, and rejects the example secrets that Nacos has published. */
+/** Reads the login settings. It ignores the signing keys that Nacos has published as examples. */
 public record AuthSettings(Settings settings) {
     /**
      * Returns the settings for access tokens. If the signing key is an example that Nacos has
@@ -49,79 +56,68 @@ public record AuthSettings(Settings settings) {
     }
 
     /**
-     * Returns the settings that decide which callers need a login.
+     * Returns the table that decides which requests need a login.
      *
-     * @param operatorToken the token that lets the owner of the data folder log in
+     * @param isNode tests whether an address belongs to this node or to another member
      */
-    public HttpAuthenticator.Settings authentication(
-            Optional<HttpAuthenticator.Secret> operatorToken) {
-        String header = settings.of(SettingKeys.IDENTITY_KEY);
-        String value = settings.of(SettingKeys.IDENTITY_VALUE);
-        boolean isUsable =
-                !header.isBlank() && !value.isBlank() && !isPublishedIdentity(header, value);
-        return new HttpAuthenticator.Settings(
+    public AccessTable table(Predicate<InetAddress> isNode) {
+        return new AccessTable(
                 clientLogins(),
                 settings.of(SettingKeys.AUTH_ADMIN),
                 settings.of(SettingKeys.AUTH_CONSOLE),
-                isUsable
-                        ? Optional.of(
-                                new HttpAuthenticator.Identity(
-                                        header, new HttpAuthenticator.Secret(value)))
-                        : Optional.empty(),
-                operatorToken);
+                new TrustedNetworks(settings.of(SettingKeys.TRUSTED_NETWORKS), isNode));
     }
 
-    /**
-     * Returns whether the server identity is a publicly known example. The examples come from
-     * Nacos' sample settings up to version 2.2.0, from its Compose files, and from its Helm chart.
-     */
-    private static boolean isPublishedIdentity(String header, String value) {
-        return (header.equalsIgnoreCase("serverIdentity") && value.equals("security"))
-                || (header.equals("2222") && value.equals("2xxx"))
-                || value.equals("nil");
+    /** Returns the header that counts as an administrator's login, if the operator wants one. */
+    public Optional<HttpAuthenticator.Identity> identity() {
+        return settings.of(SettingKeys.SERVER_IDENTITY) && hasIdentity()
+                ? Optional.of(
+                        new HttpAuthenticator.Identity(
+                                settings.of(SettingKeys.IDENTITY_KEY),
+                                new HttpAuthenticator.Secret(
+                                        settings.of(SettingKeys.IDENTITY_VALUE))))
+                : Optional.empty();
+    }
+
+    private boolean hasIdentity() {
+        return !settings.of(SettingKeys.IDENTITY_KEY).isBlank()
+                && !settings.of(SettingKeys.IDENTITY_VALUE).isBlank();
     }
 
     /**
      * Checks the key that signs access tokens. The check runs only when clients need a login.
      *
-     * @throws SettingException if the key is too short, or is an example that Nacos has published
+     * @throws SettingException if the key is too short, or is not in Base64
      */
-    public void require() throws SettingException {
-        String key = settings.of(SettingKeys.TOKEN_KEY);
-        if (key.isEmpty() || !settings.of(SettingKeys.AUTH_CLIENTS)) {
-            return;
-        }
-        if (TokenKey.isPublished(key)) {
-            throw new SettingException(
+    public static void require(LoadedSettings loaded) throws SettingException {
+        String key = loaded.settings().of(SettingKeys.TOKEN_KEY);
+        if (loaded.settings().of(SettingKeys.AUTH_CLIENTS) && isUnusable(key)) {
+            throw loaded.invalid(
+                    SettingKeys.TOKEN_KEY,
                     new Phrase(
-                                    "{key}: the value is a public example from Nacos, so anybody"
-                                            + " can forge tokens with it (expected: your own secret"
-                                            + " key, or no value so that the cluster generates a"
-                                            + " key)")
-                            .with("key", SettingKeys.TOKEN_KEY));
-        }
-        if (TokenKey.of(key).isEmpty()) {
-            throw new SettingException(
-                    new Phrase(
-                                    "{key}: too short, or not in Base64 (expected: at least {min}"
-                                            + " bytes in Base64, or no value so that the cluster"
-                                            + " generates a key)")
-                            .with("key", SettingKeys.TOKEN_KEY)
+                                    "at least {min} bytes in Base64, or no value so that the cluster generates a key")
                             .with("min", TokenSigner.KEY_MIN));
         }
+    }
+
+    private static boolean isUnusable(String key) {
+        return !key.isEmpty() && !TokenKey.isPublished(key) && TokenKey.of(key).isEmpty();
+    }
+
+    /** Returns the finding about a signing key that is a published example. */
+    public static List<Finding> findings(LoadedSettings loaded) {
+        return TokenKey.isPublished(loaded.settings().of(SettingKeys.TOKEN_KEY))
+                ? List.of(
+                        FindingKind.TOKEN_KEY_PUBLISHED.at(
+                                loaded.writtenName(SettingKeys.TOKEN_KEY)))
+                : List.of();
     }
 
     /** Returns a warning for each login setting that is ignored. */
     public List<Phrase> notes() {
         String key = settings.of(SettingKeys.TOKEN_KEY);
         List<Phrase> notes = new ArrayList<>();
-        if (TokenKey.isPublished(key)) {
-            notes.add(
-                    new Phrase(
-                                    "{key} is not used: it is an example that Nacos has published,"
-                                            + " so anybody could forge tokens with it")
-                            .with("key", SettingKeys.TOKEN_KEY));
-        } else if (!key.isEmpty() && TokenKey.of(key).isEmpty()) {
+        if (isUnusable(key)) {
             notes.add(
                     new Phrase("{key} is not used: it is too short, or not in Base64")
                             .with("key", SettingKeys.TOKEN_KEY));
@@ -133,14 +129,10 @@ public record AuthSettings(Settings settings) {
                                             + " the node will not start")
                             .with("key", SettingKeys.TOKEN_KEY));
         }
-        if (isPublishedIdentity(
-                settings.of(SettingKeys.IDENTITY_KEY), settings.of(SettingKeys.IDENTITY_VALUE))) {
+        if (hasIdentity() && !settings.of(SettingKeys.SERVER_IDENTITY)) {
             notes.add(
                     new Phrase(
-                                    "{key} is not used. Its value and the value of"
-                                            + " nacos.core.auth.server.identity.value are a public"
-                                            + " example from Nacos. Anybody could send this example"
-                                            + " as an HTTP header to bypass the login")
+                                    "{key} is not used. Give tools an API token instead. If a tool must send the server identity, choose a secret value, and set pharos.auth.server-identity=true")
                             .with("key", SettingKeys.IDENTITY_KEY));
         }
         if (settings.of(SettingKeys.AUTH_REPORT_ONLY) && settings.of(SettingKeys.AUTH_CLIENTS)) {

@@ -54,7 +54,6 @@ final class AccessTest {
                     "GET /v2/ns/operator/switches",
                     "GET /v2/ns/ops/switches",
                     "GET /v2/console/namespace/list",
-                    "GET /v2/console/namespace",
                     "GET /v3/admin/ns/service/selector/types",
                     "GET /v3/admin/ns/health/checkers",
                     "GET /v3/admin/ns/instance/search",
@@ -66,7 +65,6 @@ final class AccessTest {
                     "GET /v3/client/ai/capabilities",
                     "PUT /v3/client/ai/mcp/endpoints/heartbeat",
                     "GET /v3/console/core/namespace/list",
-                    "GET /v3/console/core/namespace",
                     "GET /v3/console/core/namespace/exist",
                     "GET /v3/console/ns/service/selector/types",
                     "GET /v3/console/ns/instance/search",
@@ -95,6 +93,8 @@ final class AccessTest {
                     "POST /request",
                     "PUT /request",
                     "POST /request/import");
+
+    private static final List<Access> OPEN = List.of(Access.ANYONE, Access.NEIGHBOUR);
 
     private final RunningNode node;
 
@@ -202,7 +202,7 @@ final class AccessTest {
 
     private List<Operation> guarded() {
         return node.assembly().operations().stream()
-                .filter(one -> one.access() != Access.ANYONE)
+                .filter(one -> !OPEN.contains(one.variants().getLast().access()))
                 .toList();
     }
 

@@ -138,7 +138,8 @@ final class AuthApiTest {
         String trail = get("/v3/auth/audit?pageNo=1&pageSize=9");
         assertThat(trail)
                 .containsSubsequence(
-                        "\"user\":\"nacos\",\"ip\":\"127.0.0.1\",\"change\":\"create-namespace"
+                        "\"user\":\"nacos\",\"ip\":\"127.0.0.1\",\"connectionIp\":\"127.0.0.1\","
+                                + "\"change\":\"create-namespace"
                                 + " id=dev",
                         "create config=",
                         "create the first administrator nacos");

@@ -57,7 +57,7 @@ final class FindingNamesTest {
             assertThat(get(node, HEALTH, "invalid"))
                     .contains("cipher-in-clear")
                     .doesNotContain("merger");
-            assertThat(get(node, HEALTH, "").contains("merger")).isEqualTo(!clientsLogIn);
+            assertThat(get(node, HEALTH, "")).contains("cipher-in-clear").doesNotContain("merger");
             assertThat(get(node, "/v3/console/ops/overview", reader))
                     .contains("\"data\":{\"services\":0,\"instances\":0,\"configs\":1,");
             assertThat(get(node, "/v3/console/ops/overview?namespaceId=dev", admin))

@@ -20,13 +20,18 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.concurrent.CompletableFuture;
 
-/** A node in memory, its administrator, and a client. */
+/**
+ * A node in memory, its administrator, and a client. While applications need no login, the client
+ * logs in for an operator's request in the APIs v1 and v2, unless the request has credentials or
+ * further headers.
+ */
 public final class RunningNode implements AutoCloseable {
     private static final String CONFIGS = "/v1/cs/configs";
 
     private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
     private final NodeHttp http = new NodeHttp();
     private final NodeAssembly node;
+    private final boolean requiresLogins;
 
     /** Starts a node without an administrator. {@link #admin} creates the administrator. */
     public RunningNode(Settings settings) throws Exception {
@@ -36,6 +41,7 @@ public final class RunningNode implements AutoCloseable {
     /** Starts a node with these components, and does not change {@code FIRST_ADMIN}. */
     public RunningNode(Settings settings, NodeComponents components) throws Exception {
         node = LocalNode.start(runtime, settings, components);
+        requiresLogins = settings.of(SettingKeys.AUTH_CLIENTS);
     }
 
     public NodeAssembly assembly() {
@@ -133,11 +139,19 @@ public final class RunningNode implements AutoCloseable {
             String method, String path, String form, String... headers) {
         HttpRequest.Builder request =
                 NodeHttp.request(node.httpPort(), method, "/nacos" + path, form);
-        return headers.length > 0 ? request.headers(headers) : request;
+        if (headers.length > 0) {
+            return request.headers(headers);
+        }
+        return loggedIn(request, method, path + "&" + form);
+    }
+
+    private HttpRequest.Builder loggedIn(HttpRequest.Builder request, String method, String text) {
+        return requiresLogins ? request : NodeHttp.loggedIn(request, node, method, text);
     }
 
     public HttpResponse<String> upload(String path, byte[] zip) throws Exception {
-        return http.send(NodeHttp.upload(node.httpPort(), "/nacos" + path, zip));
+        return http.send(
+                loggedIn(NodeHttp.upload(node.httpPort(), "/nacos" + path, zip), "POST", path));
     }
 
     /** Uploads a zip file as the user of a token. */

@@ -76,6 +76,21 @@ final class DnsTest {
     }
 
     @Test
+    void refusesCallersOutsideTheTrustedNetworks() throws Exception {
+        int other = ReservedPorts.one();
+        Settings strict =
+                settings.with(SettingKeys.DNS_PORT, other)
+                        .with(SettingKeys.TRUSTED_NETWORKS, "127.0.0.1");
+        try (var _ = new RunningNode(strict)) {
+            for (String transport : List.of("+notcp", "+tcp")) {
+                String query = "nacos SOA -p " + other + " " + transport;
+                assertThat(dig(query)).contains("status: NOERROR");
+                assertThat(dig("-b 127.0.0.2 " + query)).contains("status: REFUSED");
+            }
+        }
+    }
+
+    @Test
     void theProtectionThresholdShowsNoUnhealthyInstance() throws Exception {
         ask("POST", "/v1/ns/service", "serviceName=sick&protectThreshold=1");
         register("sick", "10.0.0.1", "healthy=false&ephemeral=false");
@@ -241,6 +256,7 @@ final class DnsTest {
                                 new DnsServer.Port(lagging, "port"),
                                 DnsServer.Limits.standard(),
                                 zone,
+                                _ -> true,
                                 results::add)) {
             String answer =
                     await().ignoreException(ConnectException.class)

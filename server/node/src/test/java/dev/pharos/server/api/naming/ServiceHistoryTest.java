@@ -567,7 +567,8 @@ final class ServiceHistoryTest {
                                 new ServiceHistoryEndpoints(
                                         histories,
                                         a.catalog,
-                                        (_, _) -> new EffectService.Suspects(List.of(), List.of())),
+                                        (_, _) -> new EffectService.Suspects(List.of(), List.of()),
+                                        (_, _) -> List.of()),
                                 call)
                         .join()
                         .body();

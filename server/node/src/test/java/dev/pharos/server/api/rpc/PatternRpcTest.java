@@ -150,7 +150,7 @@ final class PatternRpcTest {
             assertThat(refused.number("errorCode", 0)).isEqualTo(400);
             assertThat(refused.text("message").orElseThrow()).contains("namespace>>group>>name");
         }
-        JsonObject refused = RpcNode.ask(client, CONFIGS, "{'groupKeyPattern':'public>>g>>a'}");
+        JsonObject refused = node.askAsAdmin(client, CONFIGS, "{'groupKeyPattern':'public>>g>>a'}");
         assertThat(refused.text("message").orElseThrow()).contains("WATCH or CANCEL_WATCH");
     }
 
@@ -159,7 +159,7 @@ final class PatternRpcTest {
     }
 
     private JsonObject watch(String type, String pattern, String known, boolean isFirst) {
-        return RpcNode.ask(
+        return node.askAsAdmin(
                 client,
                 type,
                 ("{'watchType':'WATCH','initializing':%s,'groupKeyPattern':'%s',"

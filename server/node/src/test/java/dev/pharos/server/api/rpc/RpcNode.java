@@ -1,5 +1,7 @@
 package dev.pharos.server.api.rpc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.RpcProbe;
 import dev.pharos.server.api.json.Json;
@@ -16,6 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** A whole node in this process, with gRPC clients and HTTP calls. */
 final class RpcNode implements AutoCloseable {
@@ -69,6 +72,24 @@ final class RpcNode implements AutoCloseable {
         return Json.parse(client.ask(type, json.replace('\'', '"')).json());
     }
 
+    /** Works like {@link #ask}, with the login of an administrator. */
+    JsonObject askAsAdmin(RpcProbe client, String type, String json) {
+        var request =
+                new Payload(
+                        type,
+                        Map.of("accessToken", adminToken()),
+                        "",
+                        json.replace('\'', '"').getBytes(UTF_8));
+        return body(client.askLater(RpcProbe.bytes(request)).join());
+    }
+
+    private String adminToken() {
+
+        status("POST", "/nacos/v3/auth/user/admin?password=pw");
+        return Json.parse(http("POST", "/nacos/v3/auth/user/login?username=nacos&password=pw"))
+                .text("accessToken", "");
+    }
+
     /** Publishes a configuration of the group {@code g} over gRPC. */
     static void publish(RpcProbe client, String dataId, String content) {
         ask(
@@ -108,7 +129,8 @@ final class RpcNode implements AutoCloseable {
     }
 
     private HttpRequest.Builder request(String method, String path, String agent) {
-        return NodeHttp.request(node.httpPort(), method, path).header("User-Agent", agent);
+        var request = NodeHttp.request(node.httpPort(), method, path).header("User-Agent", agent);
+        return NodeHttp.loggedIn(request, node, method, path);
     }
 
     /** Returns the JSON of a push. */

@@ -83,7 +83,8 @@ final class BadValuesTest {
     }
 
     private String get(String path) {
-        return http.answer(NodeHttp.request(node.httpPort(), "GET", path));
+        var request = NodeHttp.request(node.httpPort(), "GET", path);
+        return http.answer(NodeHttp.loggedIn(request, node, "GET", path));
     }
 
     private String post(String path, String form) {

@@ -113,7 +113,8 @@ final class DecisionLogTest {
 
     private static void call(NodeAssembly node, String method, String path) throws Exception {
         try (NodeHttp http = new NodeHttp()) {
-            http.send(NodeHttp.request(node.httpPort(), method, "/nacos" + path));
+            var request = NodeHttp.request(node.httpPort(), method, "/nacos" + path);
+            http.send(NodeHttp.loggedIn(request, node, method, path));
         }
     }
 }

@@ -3,11 +3,13 @@ package dev.pharos.server.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.pharos.server.api.endpoint.Access;
 import dev.pharos.server.api.endpoint.FieldSpec;
 import dev.pharos.server.api.endpoint.OpenApi;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.endpoint.Operation.Variant;
 import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.rpc.RpcAccess;
 import dev.pharos.server.bootstrap.process.Release;
 import dev.pharos.server.fixtures.Tools;
 import dev.pharos.server.runtime.SystemRuntime;
@@ -21,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -134,8 +135,7 @@ final class EndpointsDocTest {
             for (Variant variant : operation.variants().reversed()) {
                 String condition =
                         variant.condition().isEmpty() ? "" : "?" + OpenApi.condition(variant);
-                String access =
-                        operation.access().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+                String access = access(variant.access());
                 subjects.computeIfAbsent(operation.subject(), _ -> new LinkedHashMap<>())
                         .computeIfAbsent(
                                 List.of(variant.endpoint().summary(), parameters(variant), access),
@@ -146,14 +146,16 @@ final class EndpointsDocTest {
                                         + " "
                                         + OpenApi.path(operation)
                                         + condition
-                                        + "`");
+                                        + "` "
+                                        + variant.access().row());
             }
         }
         StringBuilder text = new StringBuilder();
         subjects.forEach(
                 (subject, rows) -> {
                     text.append("\n### ").append(subject);
-                    text.append("\n| paths | purpose | parameters | caller |\n|---|---|---|---|\n");
+                    text.append(
+                            "\n| paths and their rows | purpose | parameters | login as |\n|---|---|---|---|\n");
                     rows.forEach(
                             (cells, paths) ->
                                     text.append(
@@ -163,6 +165,16 @@ final class EndpointsDocTest {
                                                             String.join(" | ", cells))));
                 });
         return text.toString();
+    }
+
+    /** Returns who must log in, if the access table asks for a login. */
+    private static String access(Access access) {
+        return switch (access) {
+            case ANYONE -> "";
+            case NEIGHBOUR, APPLICATION, USER -> "user";
+            case MEMBERS, ADMIN -> "admin";
+            case ALWAYS_ADMIN -> "admin, always";
+        };
     }
 
     private static String parameters(Variant variant) {
@@ -199,9 +211,9 @@ final class EndpointsDocTest {
     private String payloadTypes() {
         return "\n## gRPC\nThe port is that of HTTP plus `nacos.server.grpc.port.offset`. Besides"
                 + " the set-up and the health check of a connection, a node answers these"
-                + " payloads:\n\n"
+                + " payloads:\n\n| type | row |\n|---|---|\n"
                 + node.payloadTypes().stream()
-                        .map(type -> "- `" + type + "`\n")
+                        .map(type -> "| `" + type + "` | " + RpcAccess.of(type).row() + " |\n")
                         .collect(Collectors.joining());
     }
 }

@@ -4,6 +4,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.auth.HttpAuthenticator;
 import dev.pharos.server.api.http.AccessListener;
 import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.bootstrap.storage.DurableLog;
@@ -25,6 +26,9 @@ import java.util.concurrent.CompletionStage;
 
 /** Storage that loses everything when the node stops, so that tests start nodes quickly. */
 public record InMemoryStorage(ConfigHistoryStore historyStore) implements DurableStorage {
+    /** Stands for the token in the data folder, with which the command line logs in. */
+    public static final String OPERATOR_TOKEN = "token-of-the-operator";
+
     /** Returns the parts of a standalone node with this storage. */
     public static NodeComponents components() {
         return components(() -> new InMemoryStorage(new InMemoryHistoryStore()));
@@ -32,7 +36,12 @@ public record InMemoryStorage(ConfigHistoryStore historyStore) implements Durabl
 
     /** Returns the parts of a standalone node with another storage. */
     public static NodeComponents components(DurableStorage.Factory storage) {
-        return components(storage, new FindingRegistry(), Optional.empty());
+        return components(
+                storage,
+                new FindingRegistry(),
+                Optional.of(
+                        new OperatorAccess(
+                                new HttpAuthenticator.Secret(OPERATOR_TOKEN), Optional.empty())));
     }
 
     public static NodeComponents components(

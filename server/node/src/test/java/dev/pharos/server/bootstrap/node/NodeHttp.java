@@ -2,6 +2,7 @@ package dev.pharos.server.bootstrap.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.server.api.endpoint.Access;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -35,6 +36,38 @@ public final class NodeHttp implements AutoCloseable {
                         "Content-Type",
                         isJson ? "application/json" : "application/x-www-form-urlencoded")
                 .method(method, BodyPublishers.ofString(body));
+    }
+
+    /**
+     * Adds the operator's token to an operator's request in the APIs v1 and v2. Tests of the API v3
+     * and of accounts send their own login.
+     *
+     * @param text the path, followed by the parameters
+     */
+    public static HttpRequest.Builder loggedIn(
+            HttpRequest.Builder request, NodeAssembly node, String method, String text) {
+        String path = text.split("[?&]", 2)[0].replaceFirst("^/nacos", "");
+        boolean isOfOperator =
+                !path.matches("/v3/.*|/v1/auth/.*")
+                        && !text.contains("accessToken=")
+                        && node.operations().stream()
+                                .filter(
+                                        one ->
+                                                one.method().equals(method.replace("HEAD", "GET"))
+                                                        && one.path().equals(path))
+                                .flatMap(one -> one.variants().stream())
+                                .filter(
+                                        one ->
+                                                one.condition().stream()
+                                                        .allMatch(
+                                                                field ->
+                                                                        text.contains(
+                                                                                field.name()
+                                                                                        + "=")))
+                                .anyMatch(one -> one.access().row() == Access.USER.row());
+        return isOfOperator
+                ? request.header("accessToken", InMemoryStorage.OPERATOR_TOKEN)
+                : request;
     }
 
     /** Returns a request that uploads a zip file as a browser does. */

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -115,7 +114,7 @@ final class TakeoverCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"nil, nil", "own, nil", "2222, 2xxx"})
+    @CsvSource({"nil, nil", "own, nil", "2222, 2xxx", "nacos, nacos"})
     void acceptsNoIdentityFromTheManifestsOfNacos(String key, String value) throws Exception {
         AuthSettings auth =
                 new AuthSettings(
@@ -124,7 +123,7 @@ final class TakeoverCheckTest {
                                         + " NACOS_AUTH_IDENTITY_VALUE="
                                         + value)
                                 .settings());
-        assertThat(auth.authentication(Optional.empty()).identity()).isEmpty();
+        assertThat(auth.identity()).isEmpty();
         assertThat(auth.notes()).hasSize(1);
     }
 }

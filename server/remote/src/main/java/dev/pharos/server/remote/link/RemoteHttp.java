@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.Forms;
+import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
@@ -160,7 +161,9 @@ public final class RemoteHttp implements AutoCloseable {
     }
 
     Response askWithoutLogin(String target) throws IOException {
-        return exchange("GET", target, Map.of(), Map.of(), "");
+        // With this header, another Pharos does not report the expected refusal as a finding.
+        Map<String, String> asTool = Map.of(HttpCall.ERRORS_HEADER, HttpCall.CODED_ERRORS);
+        return exchange("GET", target, Map.of(), asTool, "");
     }
 
     Response post(String path, Map<String, String> form, Map<String, String> headers)

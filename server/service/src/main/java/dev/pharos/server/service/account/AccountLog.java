@@ -64,10 +64,7 @@ public final class AccountLog {
         return gate.refusal(FeatureLevel.ACCOUNTS);
     }
 
-    /**
-     * Returns whether the cluster is being upgraded from a release without accounts. Nobody has to
-     * log in until the upgrade is complete.
-     */
+    /** Returns whether the cluster is being upgraded from a release without accounts. */
     public boolean isUpgrading() {
         return gate.awaitsUpgrade(FeatureLevel.ACCOUNTS);
     }
@@ -109,6 +106,6 @@ public final class AccountLog {
     static Author author(Caller caller) {
         // A link writes with the rights of the node, but the audit trail must name the link.
         boolean isLink = caller.user().equals(Caller.SERVER) && BuiltInUsers.isLink(caller.app());
-        return new Author(isLink ? caller.app() : caller.user(), caller.ip());
+        return caller.author(isLink ? caller.app() : caller.user());
     }
 }

@@ -61,6 +61,8 @@ public record AuditService(
      * @param number the id of the entry, which holds the number of the audit entry or of the row in
      *     the configuration history
      * @param user the user, or empty if the caller has not logged in
+     * @param ip the address that the caller or its proxy has named
+     * @param connectionIp the address that the connection came from
      * @param config present for a change that a rollback can undo
      */
     @JsonTypeName("AuditEntry")
@@ -69,6 +71,7 @@ public record AuditService(
             Instant at,
             String user,
             String ip,
+            String connectionIp,
             Phrase change,
             Optional<ChangedConfig> config) {
 
@@ -83,6 +86,7 @@ public record AuditService(
                     Instant.ofEpochMilli(atMillis),
                     author.user(),
                     author.ip(),
+                    author.connectionIp(),
                     change,
                     config);
         }
@@ -122,7 +126,8 @@ public record AuditService(
 
         private boolean selects(Change change) {
             return period.contains(change.at())
-                    && contains(change.user() + " " + change.ip(), user)
+                    && contains(
+                            change.user() + " " + change.ip() + " " + change.connectionIp(), user)
                     && contains(change.change(), text);
         }
 

@@ -3,6 +3,8 @@ package dev.pharos.server.service.account;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.core.model.Resource;
+import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.JsonWord;
@@ -21,11 +23,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Combines the login reports of all nodes. Thread-safe. */
 public record LoginReportService(
         AccessControl access, ClusterView view, Local here, LoginReport.Peers peers) {
-    /** Compares only the English failure, because older nodes send other translations. */
+
     private static final Comparator<LoginReport.Client> CLIENTS =
             Comparator.comparing(LoginReport.Client::app)
                     .thenComparing(LoginReport.Client::ip)
@@ -39,17 +42,29 @@ public record LoginReportService(
                     .thenComparing(LoginReport.Entry::action);
 
     /** The source of this node's report. */
-    public record Local(MissingRightsLog log, LoginReport.Mode mode, Executor tasks) {
-        /** Returns the report. If {@code clears} is true, the report is cleared first. */
-        public CompletionStage<LoginReport> read(boolean clears) {
-            return CompletableFuture.supplyAsync(
-                    () -> {
-                        if (clears) {
-                            log.clear();
-                        }
-                        return log.report(mode);
-                    },
-                    tasks);
+    public record Local(
+            MissingRightsLog observed, RefusalLog refused, LoginReport.Mode mode, Executor tasks) {
+        public CompletionStage<LoginReport> read(LoginReport.Query query) {
+            return CompletableFuture.supplyAsync(() -> report(query), tasks);
+        }
+
+        private LoginReport report(LoginReport.Query query) {
+            if (query.clears()) {
+                observed.clear();
+                refused.clear();
+            }
+            LoginReport report = observed.report(mode);
+            return new LoginReport(
+                    mode,
+                    report.sinceMillis(),
+                    report.isTruncated(),
+                    Stream.concat(report.entries().stream(), refused.entries().stream())
+                            .filter(
+                                    one ->
+                                            query.resource()
+                                                    .map(one.resource()::equals)
+                                                    .orElse(true))
+                            .toList());
         }
     }
 
@@ -104,15 +119,7 @@ public record LoginReportService(
      */
     public Combined read(Caller caller, boolean clears) {
         access.requireAdmin(caller, new Phrase("the login report"));
-        ClusterView.Cluster cluster = view.now();
-        var answers =
-                StageFailures.await(
-                        NodeAnswer.askAll(
-                                cluster,
-                                id ->
-                                        id.equals(cluster.self())
-                                                ? here.read(clears)
-                                                : peers.ask(id, clears)));
+        var answers = askAll(new LoginReport.Query(clears, Optional.empty()));
         if (clears) {
             StageFailures.await(
                     access.audit().record(caller, new Phrase("clear the login report")));
@@ -121,6 +128,21 @@ public record LoginReportService(
         List<ReportingNode> nodes = answers.stream().map(ReportingNode::of).toList();
         return new Combined(
                 nodes.stream().allMatch(ReportingNode::isComplete), nodes, merge(answers));
+    }
+
+    /** Returns the refused requests for a service. Blocks until all nodes have answered. */
+    public List<LoginReport.Entry> refusals(Caller caller, ServiceName service) {
+        access.requireRead(caller, service);
+        var query = new LoginReport.Query(false, Optional.of(Resource.of(service).toString()));
+        return merge(askAll(query)).stream().filter(one -> one.refused() > 0).toList();
+    }
+
+    private List<NodeAnswer<LoginReport>> askAll(LoginReport.Query query) {
+        ClusterView.Cluster cluster = view.now();
+        return StageFailures.await(
+                NodeAnswer.askAll(
+                        cluster,
+                        id -> id.equals(cluster.self()) ? here.read(query) : peers.ask(id, query)));
     }
 
     /**
@@ -135,11 +157,11 @@ public record LoginReportService(
                 .forEach(entry -> merged.merge(entry, entry, LoginReportService::latest));
         Set<LoginReport.Client> lackingRights =
                 merged.values().stream()
-                        .filter(one -> !one.action().isEmpty())
+                        .filter(one -> !one.resource().isEmpty())
                         .map(LoginReport.Entry::client)
                         .collect(Collectors.toCollection(() -> new TreeSet<>(CLIENTS)));
         return merged.values().stream()
-                .filter(one -> !one.action().isEmpty() || !lackingRights.contains(one.client()))
+                .filter(one -> !one.resource().isEmpty() || !lackingRights.contains(one.client()))
                 .toList();
     }
 
@@ -149,6 +171,7 @@ public record LoginReportService(
                 first.action(),
                 first.resource(),
                 Math.max(first.lastAt(), second.lastAt()),
-                first.connected() || second.connected());
+                first.connected() || second.connected(),
+                first.refused() + second.refused());
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.account;
 
+import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
@@ -206,6 +207,18 @@ public final class LoginService {
     /** Returns the hash of a new password. */
     CompletionStage<String> hash(String password) {
         return CompletableFuture.supplyAsync(() -> hasher.hash(password), runtime.tasks());
+    }
+
+    /**
+     * Returns whether no account has this name. With a directory, any name can belong to a user who
+     * has not logged in yet.
+     */
+    public boolean isUnknown(String name) {
+        AccessView view = accounts.view();
+        return directory.isEmpty()
+                && view.users().get(name).isEmpty()
+                && view.tokens().get(name).isEmpty()
+                && view.tokenOfUser(name).isEmpty();
     }
 
     /** Returns whether an administrator with this name exists. */

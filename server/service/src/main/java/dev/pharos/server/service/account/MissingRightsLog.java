@@ -1,8 +1,5 @@
 package dev.pharos.server.service.account;
 
-import dev.pharos.core.model.ForeignText;
-import dev.pharos.core.model.Phrase;
-import dev.pharos.server.auth.FailedLogins;
 import dev.pharos.server.service.MissingRights;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Principal;
@@ -25,10 +22,8 @@ import java.util.function.Predicate;
  * connections stay when the report is cleared. The class is thread-safe.
  */
 public final class MissingRightsLog implements MissingRights {
-    private static final Phrase NO_LOGIN = new Phrase("no login, or a wrong password");
+
     static final int ENTRIES_MAX = 5_000;
-    private static final int NAME_MAX = 64;
-    private static final int TEXT_MAX = 400;
 
     private final LongSupplier clock;
     private final Map<Key, Seen> entries = new HashMap<>();
@@ -76,40 +71,21 @@ public final class MissingRightsLog implements MissingRights {
                 new Key(
                         client(caller.app(), caller.claimedIp(), caller.agent(), login),
                         right.action(),
-                        shorten(right.resource(), TEXT_MAX));
+                        ReportTexts.text(right.resource()));
         Seen seen = findOrAdd(key);
         seen.lastMillis = clock.getAsLong();
         seen.principal = login.enforced();
         seen.connections.add(login.connection());
         // The predicate keeps the full resource name in memory, so it is not stored for long names.
-        if (right.resource().length() <= TEXT_MAX && entries.containsKey(key)) {
+        if (right.resource().length() <= ReportTexts.TEXT_MAX && entries.containsKey(key)) {
             seen.isHeldBy = right.isHeldBy();
         }
     }
 
     private static LoginReport.Client client(
             String app, String ip, String agent, Principal.Observed login) {
-        return new LoginReport.Client(
-                shorten(app, NAME_MAX),
-                shorten(ip, NAME_MAX),
-                shorten(agent, NAME_MAX),
-                login.enforced().map(Principal::user).orElse(""),
-                reason(login.failure()));
-    }
-
-    /**
-     * Rewords two errors for the report. The message for a delayed login contains the remaining
-     * milliseconds, so each attempt would add an entry.
-     */
-    private static Phrase reason(Phrase failure) {
-        if (failure.hasTemplateOf(LoginService.NO_LOGIN.phrase())) {
-            return NO_LOGIN;
-        }
-        if (failure.hasTemplateOf(FailedLogins.TOO_MANY)) {
-            return LoginService.WRONG_PASSWORD.phrase();
-        }
-        String english = failure.english();
-        return english.length() <= TEXT_MAX ? failure : ForeignText.of(shorten(english, TEXT_MAX));
+        return ReportTexts.client(
+                app, ip, agent, login.enforced().map(Principal::user).orElse(""), login.failure());
     }
 
     private Seen findOrAdd(Key key) {
@@ -156,12 +132,7 @@ public final class MissingRightsLog implements MissingRights {
                         key.action(),
                         key.resource(),
                         seen.lastMillis,
-                        connected.isPresent()));
-    }
-
-    private static String shorten(String text, int max) {
-        return text.length() <= max
-                ? text
-                : text.substring(0, text.offsetByCodePoints(max, -1)) + "…";
+                        connected.isPresent(),
+                        /* refused= */ 0));
     }
 }

@@ -1,9 +1,11 @@
 package dev.pharos.server.service.account;
 
 import dev.pharos.core.access.AccessView;
+import dev.pharos.core.model.Resource;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** Warns the operator about API tokens that are in use and expire soon. Thread-safe. */
@@ -27,7 +29,14 @@ public record TokenExpiryWatch(Supplier<AccessView> accounts, Findings findings)
                 accounts.get().tokens().values().stream()
                         .filter(token -> token.isExpired(nowMillis + WARNING.toMillis()))
                         .filter(token -> nowMillis - token.lastUse().atMillis() < IN_USE.toMillis())
-                        .map(token -> kind.at(token.name()).with("time", token.expiry()))
+                        .map(
+                                token ->
+                                        kind.at(token.name())
+                                                .with("time", token.expiry())
+                                                .naming(
+                                                        List.of(Resource.EVERYTHING),
+                                                        kind.at(Findings.HIDDEN)
+                                                                .with("time", token.expiry())))
                         .toList());
     }
 }

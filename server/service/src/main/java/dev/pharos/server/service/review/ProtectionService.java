@@ -29,12 +29,13 @@ public record ProtectionService(
     private static final int ROLE_MAX = 128;
 
     /** Returns the protections of all namespaces. Every user may read them. */
-    public List<Protection> all() {
+    public List<Protection> all(Caller caller) {
         Stream<Protection> lost =
                 lost(Safeguard.Kind.PROTECTION)
                         .filter(namespace -> !log.view().isProtected(namespace))
                         .map(ProtectionService::standard);
         return Stream.concat(log.view().protections().values().stream(), lost)
+                .filter(one -> namespaces.isVisible(caller, one.namespace()))
                 .sorted(Comparator.comparing(Protection::namespace))
                 .toList();
     }
@@ -43,10 +44,11 @@ public record ProtectionService(
      * Returns the namespaces in which the syntax of each written content is checked. Every user may
      * read this list.
      */
-    public List<Namespace> syntaxChecked() {
+    public List<Namespace> syntaxChecked(Caller caller) {
         return Stream.concat(
                         log.view().syntaxChecked().values().stream(),
                         lost(Safeguard.Kind.SYNTAX_CHECK))
+                .filter(one -> namespaces.isVisible(caller, one))
                 .distinct()
                 .sorted()
                 .toList();

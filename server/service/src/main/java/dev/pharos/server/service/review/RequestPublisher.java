@@ -185,7 +185,7 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ApprovedCha
                             ? "all its changes had already been published"
                             : "nothing was published");
             Author by = publication.by().author();
-            Caller caller = new Caller(by.ip(), "", "", by.user());
+            Caller caller = new Caller(by.ip(), "", "", by.user()).from(by.connectionIp());
             if (isApplied) {
                 audit(publication.by(), log.find(publication.request()));
             }

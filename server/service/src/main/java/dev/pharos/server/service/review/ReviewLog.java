@@ -2,7 +2,6 @@ package dev.pharos.server.service.review;
 
 import static dev.pharos.server.spi.StageFailures.await;
 
-import dev.pharos.core.config.Author;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.config.ContentMapping;
 import dev.pharos.core.model.Fault;
@@ -71,6 +70,6 @@ public record ReviewLog(
     }
 
     AuditStamp stamp(Caller caller) {
-        return new AuditStamp(new Author(caller.user(), caller.ip()), runtime.millis());
+        return new AuditStamp(caller.author(caller.user()), runtime.millis());
     }
 }

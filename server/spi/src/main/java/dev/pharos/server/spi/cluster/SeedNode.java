@@ -1,7 +1,6 @@
 package dev.pharos.server.spi.cluster;
 
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.model.IpAddresses;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeAddress;
 import java.util.Comparator;
@@ -101,8 +100,7 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
 
     /** Returns whether the host is a loopback address, which other machines cannot reach. */
     public boolean isLoopback() {
-        String host = IpAddresses.canonical(address.host());
-        return host.matches("127\\." + NUMBERS) || host.matches("(0*:)+:?0*1");
+        return address.isLoopback();
     }
 
     /** Returns whether the host is a DNS name, which may resolve to several addresses. */

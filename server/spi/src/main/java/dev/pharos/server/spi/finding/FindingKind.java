@@ -492,8 +492,7 @@ public enum FindingKind {
             ADVICE,
             CLUSTER,
             "pharos.cluster.secret is not set, so the peer port accepts any process as a node if"
-                    + " it connects from this machine or from an address in the node list.\n"
-                    + "Behind a sidecar proxy, every connection comes from this machine",
+                    + " it connects from an address in the node list",
             "`pharos cluster token` prints a line with a secret. On one node at a time, add that"
                     + " line and pharos.cluster.previous-secret=none, and restart the node. Then"
                     + " remove pharos.cluster.previous-secret in a second round of restarts"),
@@ -554,6 +553,35 @@ public enum FindingKind {
             "create a new token with `pharos token create NAME`, and give it to the"
                     + " clients. Then run"
                     + " `pharos token revoke {place}`"),
+    CLIENTS_REFUSED(
+            BROKEN,
+            OBSERVER,
+            "clients ({count} in total) were refused in the last ten minutes, because they lack a"
+                    + " login or a permission: {names}",
+            "run `pharos login-report` to see each client with the reason, and give the clients what"
+                    + " they lack.\n"
+                    + "Then run `pharos login-report --clear`. If the clients are strangers, close"
+                    + " the ports to them in your firewall"),
+    ACCOUNTS_MISSING(
+            LOSS_AHEAD,
+            OBSERVER,
+            "clients are refused, because they log in with accounts that do not exist ({count} in"
+                    + " total): {names}.\n"
+                    + "If the accounts were lost with the data, these clients may have the last"
+                    + " copies of their configurations",
+            "if you have lost data, keep the applications running, and restore a backup or add each"
+                    + " account with its old password: `pharos user add NAME --role ROLE"
+                    + " --password-stdin`.\n"
+                    + "Give the roles their permissions with `pharos permission grant`, wait a"
+                    + " minute, and run `pharos config recover`. If no data was lost, correct the"
+                    + " logins of the clients that `pharos login-report` lists"),
+    TOKEN_KEY_PUBLISHED(
+            ADVICE,
+            OBSERVER,
+            "{place} is ignored, because its value is a public example with which anybody could"
+                    + " forge tokens.\n"
+                    + "The cluster signs tokens with a key that it has generated",
+            "remove the setting, or replace its value with your own secret key"),
     SSO_INCOMPLETE(
             BROKEN,
             OBSERVER,

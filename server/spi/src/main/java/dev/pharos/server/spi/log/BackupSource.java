@@ -20,11 +20,5 @@ public interface BackupSource {
          * the caller.
          */
         void writeTo(OutputStream out) throws IOException;
-
-        /**
-         * Like {@link #writeTo}, but leaves out the accounts, the key that signs tokens, and the
-         * audit trail.
-         */
-        void writeWithoutAccountsTo(OutputStream out) throws IOException;
     }
 }

@@ -5,11 +5,12 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The requests that one node has served in the report-only mode, but would refuse if logins were
- * required.
+ * The requests that one node has refused. In the report-only mode, it also has the requests that
+ * the node would refuse if logins were required.
  *
  * @param sinceMillis the time of the node's start, or the time at which the report was last cleared
  * @param isTruncated whether entries are missing because the report is full
@@ -28,7 +29,12 @@ public record LoginReport(Mode mode, long sinceMillis, boolean isTruncated, List
      * @param user the logged-in user, or an empty string if the login would fail
      * @param failure the reason why the login would fail, or an empty phrase
      */
-    public record Client(String app, String ip, String agent, String user, Phrase failure) {}
+    public record Client(String app, String ip, String agent, String user, Phrase failure) {
+        /** Returns the application with its address, or only the address if it has no name. */
+        public String name() {
+            return app.isEmpty() ? ip : app + " (" + ip + ")";
+        }
+    }
 
     /**
      * A right that a client lacks.
@@ -36,7 +42,9 @@ public record LoginReport(Mode mode, long sinceMillis, boolean isTruncated, List
      * @param action {@code r}, {@code w} or {@code admin}. It is empty if the client needs only a
      *     login.
      * @param lastAt the time of the last request, in milliseconds since 1970
-     * @param connected whether the client's gRPC connection is still open
+     * @param connected whether the client's gRPC connection is still open. It is false for
+     *     refusals.
+     * @param refused the number of refused requests, or 0 if the report-only mode has served them
      */
     @JsonTypeName("MissingRight")
     public record Entry(
@@ -44,14 +52,19 @@ public record LoginReport(Mode mode, long sinceMillis, boolean isTruncated, List
             String action,
             String resource,
             long lastAt,
-            boolean connected) {}
+            boolean connected,
+            long refused) {}
+
+    /**
+     * A request for the report of a node.
+     *
+     * @param clears whether the node clears its report first
+     * @param resource the only resource whose entries are wanted, or empty for all entries
+     */
+    public record Query(boolean clears, Optional<String> resource) {}
 
     /** Asks other nodes for their reports. */
     public interface Peers {
-        /**
-         * Returns the report of a node. If {@code clears} is true, the node clears its report
-         * first.
-         */
-        CompletionStage<LoginReport> ask(NodeId node, boolean clears);
+        CompletionStage<LoginReport> ask(NodeId node, Query query);
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.connection;
 
+import dev.pharos.core.config.Author;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.dialect.Dialect;
@@ -237,5 +238,14 @@ public final class TableColumns {
         return length > CUT.length() && text.length() > length
                 ? text.substring(0, (int) length - CUT.length()) + CUT
                 : text;
+    }
+
+    /**
+     * Returns the value of the column {@code src_ip}. If both addresses of the author do not fit,
+     * it has the address of the connection, which the author cannot forge.
+     */
+    public String addresses(String table, Author author) {
+        String both = cut(table, "src_ip", author.addresses());
+        return both.equals(author.addresses()) ? both : cut(table, "src_ip", author.connectionIp());
     }
 }

@@ -317,9 +317,7 @@ public final class FormalTable {
                         .with("effect", metadata.effect().orElse(null))
                         .with("c_schema", metadata.schema().orElse(null))
                         .with("src_user", tenants.author(tenant, config.modified().author().user()))
-                        .with(
-                                "src_ip",
-                                columns.cut(NAME, "src_ip", config.modified().author().ip()))
+                        .with("src_ip", columns.addresses(NAME, config.modified().author()))
                         .time("gmt_modified", config.modified().atMillis(), zone);
         return columns.has(NAME, "encrypted_data_key")
                 ? row.with("encrypted_data_key", content.encryptedKey())

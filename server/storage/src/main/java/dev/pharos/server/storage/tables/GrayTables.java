@@ -212,9 +212,7 @@ record GrayTables(TableColumns columns, PublicTenant tenants, IndexHints hints) 
                         .with("md5", release.content().md5())
                         .with("app_name", release.app())
                         .with("src_user", user)
-                        .with(
-                                "src_ip",
-                                columns.cut(table, "src_ip", release.modified().author().ip()))
+                        .with("src_ip", columns.addresses(table, release.modified().author()))
                         .time("gmt_modified", release.modified().atMillis(), columns.configZone());
         if (columns.has(table, "encrypted_data_key")) {
             row.with("encrypted_data_key", release.content().encryptedKey());

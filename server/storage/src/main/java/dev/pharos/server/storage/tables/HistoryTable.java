@@ -242,7 +242,7 @@ public record HistoryTable(TableColumns columns) {
                         .with("md5", row.md5())
                         .with("op_type", row.operation().letter())
                         .with("src_user", author.user())
-                        .with("src_ip", columns.cut(NAME, "src_ip", author.ip()))
+                        .with("src_ip", columns.addresses(NAME, author))
                         .time("gmt_create", row.changed().atMillis(), columns.urlZone())
                         .time("gmt_modified", row.changed().atMillis(), columns.urlZone());
         if (columns.has(NAME, "encrypted_data_key")) {

@@ -92,12 +92,6 @@ public record BackupFile(
         }
     }
 
-    /** Omits users, permissions, the token signing key, the audit trail, webhooks and links. */
-    @Override
-    public void writeWithoutAccountsTo(OutputStream to) throws IOException {
-        writeCopy(Subjects.STANDARD::isSecret, to);
-    }
-
     private void writeCopy(Predicate<ByteBuffer> isLeftOut, OutputStream to) throws IOException {
         Path copy = Files.createTempFile("pharos-backup", "");
         try {

@@ -3,15 +3,11 @@ package dev.pharos.server.cluster.raft.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pharos.core.access.AccessCommand.CreateUser;
-import dev.pharos.core.access.AccessState;
 import dev.pharos.core.access.AccessView;
-import dev.pharos.core.config.Author;
 import dev.pharos.core.config.ConfigCommand.CreateNamespace;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.naming.NamingState;
-import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,19 +36,6 @@ final class StateSnapshotFileTest {
     @Test
     void readsWhatWasWritten() throws IOException {
         assertThat(new StateSnapshotFile(written()).read()).isEqualTo(snapshot());
-    }
-
-    @Test
-    void copiesTheRestWithoutTheAccounts() throws IOException {
-        AccessState accounts = new AccessState();
-        accounts.apply(new CreateUser("ann", "hash", new Author("", "10.0.0.1"), 1));
-        StateSnapshot rest = snapshot();
-        Path file = folder.resolve("with-accounts");
-        new StateSnapshotFile(file)
-                .write(new StateSnapshot(rest.configs(), rest.services(), accounts.view()));
-        Path copy = folder.resolve("copy");
-        new StateSnapshotFile(file).copyWithout(Subjects.STANDARD::isSecret, copy);
-        assertThat(new StateSnapshotFile(copy).read()).isEqualTo(rest);
     }
 
     @Test

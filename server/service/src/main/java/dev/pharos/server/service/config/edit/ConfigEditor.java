@@ -116,7 +116,7 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
      *     for all other edits
      */
     CompletionStage<Void> writeApproved(Caller caller, List<ConfigEdit> edits, long publication) {
-        return append(caller, new Author(caller.user(), caller.ip()), resolve(edits), publication);
+        return append(caller, caller.author(caller.user()), resolve(edits), publication);
     }
 
     /**
@@ -188,9 +188,8 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
                         && log.access().isAdmin(caller)
                         && !log.guard().isProtected(namespace);
         Author author =
-                new Author(
-                        namesAuthor ? options.author() : log.access().identify(admitted).user(),
-                        admitted.ip());
+                admitted.author(
+                        namesAuthor ? options.author() : log.access().identify(admitted).user());
         List<Resolved> resolved = resolve(edits);
         if (options.isGenerated() || !log.guard().checksSyntax(namespace)) {
             return append(admitted, author, resolved, 0);

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.config.namespace;
 
+import dev.pharos.core.access.Action;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigCommand.CreateNamespace;
 import dev.pharos.core.config.ConfigCommand.RemoveNamespace;
@@ -64,6 +65,27 @@ public record NamespaceService(
     /** Finds a namespace. Unlike {@link #find}, this method also finds the public namespace. */
     public Optional<NamespaceDefinition> findAny(Namespace namespace) {
         return namespace.isPublic() ? Optional.of(PUBLIC) : find(namespace);
+    }
+
+    /**
+     * Works like {@link #all}, but leaves out the namespaces in which the caller may read nothing.
+     */
+    public List<NamespaceDefinition> readable(Caller caller) {
+        return all().stream().filter(one -> isVisible(caller, one.namespace())).toList();
+    }
+
+    /** Returns whether the caller may learn that a namespace exists. */
+    public boolean isVisible(Caller caller, Namespace namespace) {
+        return log.access().mayReadPartOf(caller, namespace);
+    }
+
+    /** Works like {@link #get(String)}, but first throws {@code Denied} unless it is visible. */
+    public NamespaceDefinition get(Caller caller, String id) {
+        Namespace namespace = Namespace.of(id);
+        if (!isVisible(caller, namespace)) {
+            log.access().require(caller, Action.READ, Resource.configs(namespace));
+        }
+        return get(id);
     }
 
     /** Returns the number of configurations in a namespace. */
