@@ -1,7 +1,7 @@
 # Container image of a node, built from the sources; see docs/containers.md.
 #   docker build -t pharos:0.7.0 .
 # deploy/Dockerfile makes the same image from an archive.
-FROM node:22-bookworm-slim AS node
+FROM node:26-bookworm-slim AS node
 
 FROM eclipse-temurin:25-jdk-noble AS unpacked
 

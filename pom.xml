@@ -41,15 +41,15 @@
         <maven.compiler.release>25</maven.compiler.release>
 
         <bcrypt.version>0.10.2</bcrypt.version>
-        <checker-qual.version>3.55.1</checker-qual.version>
+        <checker-qual.version>4.5.0</checker-qual.version>
         <grpc.version>1.86.0</grpc.version>
         <hikari.version>7.1.0</hikari.version>
         <commons-io.version>2.22.0</commons-io.version>
         <jackson.version>2.23.1</jackson.version>
         <ldapsdk.version>7.0.7</ldapsdk.version>
         <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
-        <nimbus-jwt.version>10.11.1</nimbus-jwt.version>
-        <asm.version>9.7.1</asm.version>
+        <nimbus-jwt.version>10.11.2</nimbus-jwt.version>
+        <asm.version>9.11.1</asm.version>
         <java-diff-utils.version>4.18</java-diff-utils.version>
         <jctools.version>4.0.7</jctools.version>
         <jraft.version>1.4.1</jraft.version>
@@ -58,7 +58,8 @@
         <picocli.version>4.7.7</picocli.version>
         <!-- The version of Spring Boot in testkit/clients/spring, whose loader the syntax check predicts. -->
         <snakeyaml.version>2.5</snakeyaml.version>
-        <!-- Stays at 3.5.x until the tests of MySQL storage have run with 4.0. -->
+        <!-- Stays at 3.5.x, which is still maintained. Version 4.0 requires verified TLS by default, which
+             would change the meaning of a Nacos URL that has no TLS option. -->
         <mariadb.version>3.5.11</mariadb.version>
         <micrometer.version>1.18.1</micrometer.version>
         <postgresql.version>42.7.15</postgresql.version>
@@ -76,9 +77,10 @@
         <!-- Version that the Raft library uses; for tests that compare its log with ours. -->
         <rocksdb.version>8.8.1</rocksdb.version>
 
-        <checkstyle.version>14.5.0</checkstyle.version>
-        <errorprone.version>2.50.0</errorprone.version>
-        <nullaway.version>0.13.8</nullaway.version>
+        <checkstyle.version>14.6.0</checkstyle.version>
+        <errorprone.version>2.54.0</errorprone.version>
+        <nullaway.version>0.14.4</nullaway.version>
+        <!-- Stays at 1.x, because version 2 indents lambdas differently and would reformat 600 files. -->
         <google-java-format.version>1.35.0</google-java-format.version>
 
         <!-- The static checks run after the phase package, so a plain build does not wait for them.
@@ -396,11 +398,11 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-resources-plugin</artifactId>
-                    <version>3.4.0</version>
+                    <version>3.5.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-compiler-plugin</artifactId>
-                    <version>3.15.0</version>
+                    <version>3.16.0</version>
                     <configuration>
                         <parameters>true</parameters>
                         <showWarnings>true</showWarnings>
@@ -412,7 +414,7 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-surefire-plugin</artifactId>
-                    <version>3.5.6</version>
+                    <version>3.7.0</version>
                     <configuration>
                         <includes>
                             <include>**/*Test.java</include>
@@ -430,7 +432,7 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-jar-plugin</artifactId>
-                    <version>3.5.0</version>
+                    <version>3.5.1</version>
                     <executions>
                         <!-- A module whose test helpers other modules use binds this to the phase package.
                              The jar is also made without tests, because Maven always resolves it. -->
@@ -448,15 +450,15 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-assembly-plugin</artifactId>
-                    <version>3.7.1</version>
+                    <version>3.8.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>
-                    <version>3.9.0</version>
+                    <version>3.11.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-enforcer-plugin</artifactId>
-                    <version>3.6.3</version>
+                    <version>3.8.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-checkstyle-plugin</artifactId>
@@ -473,7 +475,7 @@
                     <!-- For ./pharos outdated. -->
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>versions-maven-plugin</artifactId>
-                    <version>2.18.0</version>
+                    <version>2.26.1</version>
                     <configuration>
                         <ignoredVersions>
                             <!-- Previews, and the releases of commons-io that have a date as their version. -->
@@ -490,7 +492,7 @@
                 <plugin>
                     <groupId>com.diffplug.spotless</groupId>
                     <artifactId>spotless-maven-plugin</artifactId>
-                    <version>3.1.0</version>
+                    <version>3.12.0</version>
                 </plugin>
             </plugins>
         </pluginManagement>
@@ -509,6 +511,10 @@
                                     <version>[25,)</version>
                                     <message>Maven must run on JDK 25 or newer: set JAVA_HOME, or use ./pharos test, which finds one.</message>
                                 </requireJavaVersion>
+                                <requireMavenVersion>
+                                    <version>[3.10,)</version>
+                                    <message>The build needs Maven 3.10 or newer: use ./mvnw, which downloads it.</message>
+                                </requireMavenVersion>
                                 <dependencyConvergence />
                                 <bannedDependencies>
                                     <searchTransitive>false</searchTransitive>

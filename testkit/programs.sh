@@ -13,7 +13,7 @@ BIN=$TOP/bin
 CACHE=${XDG_CACHE_HOME:-${HOME:-/tmp}/.cache}/pharos
 [ "$(id -u)" != 0 ] || CACHE=/var/cache/pharos
 umask 022
-NODEJS_VERSION=22.22.0
+NODEJS_VERSION=26.15.1
 
 # Sets the PROGRAMS of a name, and the packages that contain them in DEBIAN and in CONDA (conda-forge).
 describe() {
@@ -55,10 +55,7 @@ full_path() {
 is_there() (
     PATH=$(full_path)
     for program in $PROGRAMS; do has "$program" || exit 1; done
-    [ "$name" != nodejs ] || node -e '
-        const [major, minor] = process.versions.node.split(".").map(Number);
-        process.exit((major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22 ? 0 : 1);
-    ' 2>/dev/null
+    [ "$name" != nodejs ] || [ "$(node -p 'parseInt(process.versions.node)')" -ge "${NODEJS_VERSION%%.*}" ] 2>/dev/null
 )
 
 # Uses private package lists, because only root may update the lists of the machine.
@@ -97,7 +94,7 @@ from_conda() {
 # Lets Maven download Node.js from nodejs.org.
 from_makers() {
     [ "$name" = nodejs ] && jdk=$("$TOP/pharos" jdk) &&
-        JAVA_HOME=$jdk "$TOP/.mvn/run" -q -N com.github.eirslett:frontend-maven-plugin:1.15.4:install-node-and-npm \
+        JAVA_HOME=$jdk "$TOP/.mvn/run" -q -N com.github.eirslett:frontend-maven-plugin:2.0.2:install-node-and-npm \
             "-DnodeVersion=v$NODEJS_VERSION" "-DinstallDirectory=$CACHE/$name" &&
         add_launchers node
 }

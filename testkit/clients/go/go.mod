@@ -1,10 +1,10 @@
 module clients
 
-go 1.21
+go 1.27
 
 require (
 	github.com/nacos-group/nacos-sdk-go v1.1.6
-	github.com/nacos-group/nacos-sdk-go/v2 v2.3.5
+	github.com/nacos-group/nacos-sdk-go/v2 v2.3.6
 )
 
 require (
