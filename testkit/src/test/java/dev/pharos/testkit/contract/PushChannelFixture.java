@@ -12,6 +12,7 @@ import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.api.config.LongPolls;
+import dev.pharos.server.api.endpoint.LoginRefusals;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.grpc.GrpcLimits;
 import dev.pharos.server.api.grpc.GrpcServer;
@@ -26,8 +27,12 @@ import dev.pharos.server.api.json.ai.McpDocuments;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.api.net.UdpSender;
 import dev.pharos.server.api.response.Routers;
+import dev.pharos.server.api.rpc.RpcAuthenticator;
 import dev.pharos.server.api.rpc.RpcDispatcher;
 import dev.pharos.server.api.udp.UdpSubscriptions;
+import dev.pharos.server.auth.PasswordHasher;
+import dev.pharos.server.bootstrap.services.AccountServices;
+import dev.pharos.server.bootstrap.settings.AuthSettings;
 import dev.pharos.server.cluster.membership.StandaloneCluster;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.fixtures.DirectCommandLog;
@@ -55,6 +60,7 @@ import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.SubscriptionService;
 import dev.pharos.server.service.versioned.VersionEndpoints;
 import dev.pharos.server.service.versioned.VersionStore;
+import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.Readiness;
@@ -80,7 +86,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
 
@@ -169,6 +174,13 @@ final class PushChannelFixture implements AutoCloseable {
 
         VersionStore versions = new VersionStore(runtime, configs);
         VersionEndpoints endpoints = new VersionEndpoints(registering, catalog);
+        AccountServices accounts =
+                AccountServices.of(
+                        runtime,
+                        log,
+                        new LevelGate(MemberLevels.ALONE, state),
+                        new AuthSettings(Settings.standard()).tokens(),
+                        new PasswordHasher());
         RpcDispatcher.Services services =
                 new RpcDispatcher.Services(
                         runtime,
@@ -188,7 +200,7 @@ final class PushChannelFixture implements AutoCloseable {
                         new AgentService(versions, endpoints, new AgentDocuments()),
                         new AssetService(versions, new AssetDocuments()),
                         withoutMetrics(),
-                        (_, anonymous, _) -> CompletableFuture.completedStage(anonymous));
+                        openLogins(accounts));
         grpc =
                 new GrpcServer(
                         new GrpcServer.Sockets(any, loops, Optional.empty()),
@@ -336,5 +348,13 @@ final class PushChannelFixture implements AutoCloseable {
                         patience.detection(),
                         ACK,
                         patience.blocked()));
+    }
+
+    private static RpcAuthenticator openLogins(AccountServices accounts) {
+        return new RpcAuthenticator(
+                accounts.verifier(),
+                accounts.access(),
+                new LoginRefusals(accounts.logins(), _ -> {}),
+                new AuthSettings(Settings.standard()).table(_ -> false));
     }
 }

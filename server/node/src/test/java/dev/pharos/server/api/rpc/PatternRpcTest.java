@@ -26,6 +26,7 @@ final class PatternRpcTest {
     private final RpcNode node =
             new RpcNode(
                     Settings.standard()
+                            .with(SettingKeys.FIRST_ADMIN, false)
                             .with(SettingKeys.SERVICE_PATTERNS_MAX, 2)
                             .with(SettingKeys.CONFIG_MATCHES_MAX, 1)
                             .with(SettingKeys.GRPC_ACK_TIMEOUT, Duration.ofMinutes(1))
