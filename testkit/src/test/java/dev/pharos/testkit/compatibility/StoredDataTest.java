@@ -34,7 +34,7 @@ final class StoredDataTest {
     private static final Path STORED = Path.of("src", "test", "resources", "compatibility");
     private static final Path FORMAT_1 = STORED.resolve("format-1").toAbsolutePath();
 
-    private static final int LAST_FORMAT = 6;
+    private static final int LAST_FORMAT = 7;
 
     /** Password of all users from format 2 on. */
     private static final String PASSWORD = "Kept-password-1";
@@ -99,7 +99,7 @@ final class StoredDataTest {
 
     @Tag("all")
     @ParameterizedTest
-    @ValueSource(ints = {2, 3, 4, 5})
+    @ValueSource(ints = {2, 3, 4, 5, 6})
     void opensTheDataOfAnOlderFormat(int format) throws Exception {
         opensADataFolderAndBackups(format);
         opensMysql(format);
@@ -107,7 +107,7 @@ final class StoredDataTest {
 
     @Tag("all")
     @ParameterizedTest
-    @ValueSource(ints = {4, 5, LAST_FORMAT})
+    @ValueSource(ints = {4, 5, 6, LAST_FORMAT})
     void opensPostgresql(int format) throws Exception {
         try (PostgreSql server = PostgreSql.start(NODES.resolve("database-postgresql"))) {
             opensADatabase(
