@@ -45,9 +45,13 @@ test('twenty tabs work with one login', async () => {
   await publish(CONFIG, { content: 'four' });
   await first.getByText('four').waitFor();
 
+  const headers = { Authorization: `Bearer ${await first.evaluate(() => localStorage.getItem('pharos.token') ?? '')}` };
+  const rights = async () => (await fetch(new URL('v3/console/ops/rights', url), { headers })).status;
+  expect(await rights()).toBe(200);
   await button(first, 'nacos').click();
   await first.getByText('Log out').click();
   await others[0]?.getByRole('button', { name: 'Log in' }).waitFor();
+  expect(await rights()).toBe(403);
 });
 
 test('a request without an answer ends, and the text stays', async () => {

@@ -14,6 +14,9 @@ export interface Login {
 export const logIn = (username: string, password: string): Promise<Login> =>
   callBare('POST', `${BASE}/user/login`, { form: { username, password } });
 
+/** Ends the token of this login on all nodes. */
+export const logOut = (): Promise<unknown> => call('POST', `${BASE}/user/logout`);
+
 /** Returns whether an account logs in with single sign-on. */
 export const isOfProvider = (username: string): boolean => username.startsWith('OIDC_');
 

@@ -1,7 +1,8 @@
 import { KeyOutlined, LogoutOutlined } from '@ant-design/icons';
 import { App, Button, Dropdown, Form, Input } from 'antd';
 import { useState } from 'react';
-import { changeOwnPassword, isExternal, logIn } from '../api/access';
+import { changeOwnPassword, isExternal, logIn, logOut } from '../api/access';
+import { explain } from '../components/Failure';
 import { FormDialog } from '../components/FormDialog';
 import { plain } from '../components/text';
 import { useTranslation } from '../i18n';
@@ -16,9 +17,22 @@ export function UserMenu() {
   const drafts = useDraftKeys();
   const [isChanging, setChanging] = useState(false);
 
-  const logOut = () => {
+  // The browser forgets the token even if the nodes cannot end it.
+  const endLogin = async () => {
+    try {
+      await logOut();
+    } catch (error) {
+      modal.warning({
+        title: t('You are logged out in this browser, but your token stays valid until it expires'),
+        content: explain(error, t),
+      });
+    }
+    changeToken('');
+  };
+
+  const confirmLogout = () => {
     if (drafts.length === 0) {
-      changeToken('');
+      void endLogin();
       return;
     }
     modal.confirm({
@@ -27,7 +41,7 @@ export function UserMenu() {
       okButtonProps: { danger: true },
       cancelText: t('Cancel'),
       focusable: { autoFocusButton: 'cancel' },
-      onOk: () => changeToken(''),
+      onOk: endLogin,
     });
   };
 
@@ -46,7 +60,7 @@ export function UserMenu() {
                   label: t('Change my password'),
                   onClick: () => setChanging(true),
                 },
-            { key: 'out', icon: <LogoutOutlined />, label: t('Log out'), onClick: logOut },
+            { key: 'out', icon: <LogoutOutlined />, label: t('Log out'), onClick: confirmLogout },
           ],
         }}
       >

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A command that changes users, roles, permissions, API tokens or the signing key, or adds an entry
- * to the audit trail.
+ * A command that changes users, roles, permissions, API tokens or the signing key, ends an access
+ * token, or adds an entry to the audit trail.
  *
  * <p>The {@code toString} of a command never shows a secret, because commands are written to the
  * log file.
@@ -30,6 +30,11 @@ public sealed interface AccessCommand extends Command<Outcome> {
      */
     default String change() {
         return line().toString();
+    }
+
+    /** Returns whether the command adds an entry to the audit trail. */
+    default boolean isAudited() {
+        return !(this instanceof RecordTokenUses || this instanceof LogOut);
     }
 
     /** Requests no audit trail entry, because {@link AccessState} adds that entry itself. */
@@ -52,6 +57,7 @@ public sealed interface AccessCommand extends Command<Outcome> {
                     ACCOUNTS;
             case RecordChange entry -> ACCOUNTS.storing(entry.change());
             case CreateToken _, RevokeToken _, RecordTokenUses _ -> FeatureLevel.API_TOKENS;
+            case LogOut _ -> FeatureLevel.LOGOUTS;
             case Coded _ -> FeatureLevel.CODED_TEXTS;
         };
     }
@@ -60,6 +66,7 @@ public sealed interface AccessCommand extends Command<Outcome> {
         return switch (this) {
             case CreateFirstAdmin _ -> new Right.Anyone();
             case ChangePassword change -> new Right.Owner(change.name());
+            case LogOut out -> new Right.Owner(out.user());
             case CreateUser _, RemoveUser _ -> new Right.Admin(new Phrase("users"));
             case GrantRole _, RevokeRole _ -> new Right.Admin(new Phrase("roles"));
             case GrantPermission _, RevokePermission _ ->
@@ -108,6 +115,7 @@ public sealed interface AccessCommand extends Command<Outcome> {
             case RevokeToken revoke ->
                     new Phrase("revoke API token {name}").with("name", revoke.name());
             case RecordTokenUses _ -> "record the use of API tokens";
+            case LogOut out -> "log out user " + out.user();
         };
     }
 
@@ -152,7 +160,8 @@ public sealed interface AccessCommand extends Command<Outcome> {
      * last administrator and would lose the administrator role.
      *
      * @param user the user who loses the role. If empty, all users lose the role, and the
-     *     permissions of the role are removed too.
+     *     permissions of the role are removed too. For the administrator role, only the logs of
+     *     releases up to 0.7.0 contain such a command.
      */
     record RevokeRole(String role, Optional<String> user, Author author, long atMillis)
             implements AccessCommand {}
@@ -237,6 +246,10 @@ public sealed interface AccessCommand extends Command<Outcome> {
 
     /** Removes an API token. */
     record RevokeToken(String name, Author author, long atMillis) implements AccessCommand {}
+
+    /** Ends one access token of a user. Like a login, it adds no entry to the audit trail. */
+    record LogOut(String user, Logouts.Token token, Author author, long atMillis)
+            implements AccessCommand {}
 
     /** Stores the last use of some API tokens. This command adds no entry to the audit trail. */
     record RecordTokenUses(List<TokenUse> uses, Author author, long atMillis)

@@ -6,6 +6,7 @@ import dev.pharos.core.access.AccessCommand.CreateToken;
 import dev.pharos.core.access.AccessCommand.CreateUser;
 import dev.pharos.core.access.AccessCommand.GrantPermission;
 import dev.pharos.core.access.AccessCommand.GrantRole;
+import dev.pharos.core.access.AccessCommand.LogOut;
 import dev.pharos.core.access.AccessCommand.RecordChange;
 import dev.pharos.core.access.AccessCommand.RecordTokenUses;
 import dev.pharos.core.access.AccessCommand.RemoveUser;
@@ -42,10 +43,14 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
     static final int ROLES_MAX = 100;
     static final int AUDIT_MAX = 5_000;
 
+    /** How long a logout is kept after its token has expired. The clocks of nodes may differ. */
+    static final long LOGOUT_MARGIN_MILLIS = 3_600_000;
+
     private ImmutableTreeMap<String, User> users = ImmutableTreeMap.empty();
     private ImmutableTreeMap<Permission, Permission> permissions = ImmutableTreeMap.empty();
     private ImmutableTreeMap<Long, AuditEntry> audit = ImmutableTreeMap.empty();
     private ImmutableTreeMap<String, ApiToken> tokens = ImmutableTreeMap.empty();
+    private ImmutableTreeMap<String, Logouts> logouts = ImmutableTreeMap.empty();
     private Optional<String> signingKey = Optional.empty();
     private boolean isClaimed;
     private long lastEntry;
@@ -55,7 +60,7 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
         return Outcome.of(
                 () -> {
                     change(command);
-                    if (!(command instanceof RecordTokenUses)) {
+                    if (command.isAudited()) {
                         record(command);
                     }
                 });
@@ -63,7 +68,8 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
 
     @Override
     public AccessView view() {
-        return new AccessView(users, tokens, permissions, signingKey, isClaimed, audit, lastEntry);
+        return new AccessView(
+                users, tokens, permissions, logouts, signingKey, isClaimed, audit, lastEntry);
     }
 
     @Override
@@ -71,6 +77,7 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
         users = view.users();
         tokens = view.tokens();
         permissions = view.permissions();
+        logouts = view.logouts();
         signingKey = view.signingKey();
         isClaimed = view.isClaimed();
         audit = view.audit();
@@ -94,7 +101,17 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
             case CreateToken create -> createToken(create);
             case RevokeToken revoke -> revokeToken(revoke.name());
             case RecordTokenUses used -> used.uses().forEach(this::recordUse);
+            case LogOut out -> logOut(out);
         }
+    }
+
+    private void logOut(LogOut out) {
+        for (Logouts ended : logouts.values()) {
+            Logouts left = ended.since(out.atMillis() - LOGOUT_MARGIN_MILLIS);
+            logouts =
+                    left.isEmpty() ? logouts.without(left.user()) : logouts.with(left.user(), left);
+        }
+        logouts = view().with(new Logouts(out.user(), 0, List.of(out.token()))).logouts();
     }
 
     private void setSigningKey(String key) {

@@ -10,6 +10,7 @@ import java.util.Optional;
  *
  * @param users the users by name
  * @param tokens the API tokens by name
+ * @param logouts the ended access tokens by user name
  * @param signingKey the key that signs tokens, in Base64, or empty until a key is generated
  * @param isClaimed whether an administrator has ever existed. If so, nobody can create an
  *     administrator without logging in.
@@ -20,6 +21,7 @@ public record AccessView(
         ImmutableTreeMap<String, User> users,
         ImmutableTreeMap<String, ApiToken> tokens,
         ImmutableTreeMap<Permission, Permission> permissions,
+        ImmutableTreeMap<String, Logouts> logouts,
         Optional<String> signingKey,
         boolean isClaimed,
         ImmutableTreeMap<Long, AuditEntry> audit,
@@ -27,6 +29,7 @@ public record AccessView(
     /** The state before the first command. */
     public static final AccessView EMPTY =
             new AccessView(
+                    ImmutableTreeMap.empty(),
                     ImmutableTreeMap.empty(),
                     ImmutableTreeMap.empty(),
                     ImmutableTreeMap.empty(),
@@ -41,6 +44,7 @@ public record AccessView(
                 users.with(user.name(), user),
                 tokens,
                 permissions,
+                logouts,
                 signingKey,
                 isClaimed,
                 audit,
@@ -53,6 +57,7 @@ public record AccessView(
                 users,
                 tokens,
                 permissions.with(permission, permission),
+                logouts,
                 signingKey,
                 isClaimed,
                 audit,
@@ -65,6 +70,7 @@ public record AccessView(
                 users,
                 tokens,
                 permissions,
+                logouts,
                 signingKey,
                 isClaimed,
                 audit.with(entry.number(), entry),
@@ -77,10 +83,43 @@ public record AccessView(
                 users,
                 tokens.with(token.name(), token),
                 permissions,
+                logouts,
                 signingKey,
                 isClaimed,
                 audit,
                 lastEntry);
+    }
+
+    /** Returns a copy that also has these logouts of a user. */
+    public AccessView with(Logouts ended) {
+        Logouts all = logouts.get(ended.user()).map(ended::and).orElse(ended);
+        return new AccessView(
+                users,
+                tokens,
+                permissions,
+                logouts.with(all.user(), all),
+                signingKey,
+                isClaimed,
+                audit,
+                lastEntry);
+    }
+
+    /** Returns a copy without an API token. */
+    AccessView without(ApiToken token) {
+        return new AccessView(
+                users,
+                tokens.without(token.name()),
+                permissions,
+                logouts,
+                signingKey,
+                isClaimed,
+                audit,
+                lastEntry);
+    }
+
+    /** Returns whether a logout has ended this access token of a user. */
+    public boolean isLoggedOut(String user, Logouts.Token token) {
+        return logouts.get(user).filter(ended -> ended.ends(token)).isPresent();
     }
 
     /** Returns the API token that has this user name, such as {@code token:deploy}. */

@@ -64,8 +64,10 @@ public record FeatureLevel(int number, Phrase features) {
     public static final FeatureLevel HOLDS =
             new FeatureLevel(7, new Phrase("holds on configurations"));
 
+    public static final FeatureLevel LOGOUTS = new FeatureLevel(8, new Phrase("logouts"));
+
     /** The level of this release. */
-    public static final FeatureLevel CURRENT = ROLL_CALLS;
+    public static final FeatureLevel CURRENT = LOGOUTS;
 
     /** Returns {@link #CODED_TEXTS} if the text is a code, and otherwise this level. */
     public FeatureLevel storing(String text) {

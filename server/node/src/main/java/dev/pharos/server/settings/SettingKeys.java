@@ -5,6 +5,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.server.api.grpc.GrpcLimits;
 import dev.pharos.server.api.http.HttpLimits;
+import dev.pharos.server.auth.TokenKey;
 import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
 import dev.pharos.server.cluster.replication.ReplicationSettings;
@@ -38,6 +39,9 @@ public final class SettingKeys {
     /** The value of {@link #PREVIOUS_SECRET} for a cluster that has had no secret. */
     public static final String NO_SECRET = "none";
 
+    /** The value of {@link #SECOND_TOKEN_KEY} for the key that the cluster generates. */
+    public static final String GENERATED_KEY = "generated";
+
     /** The value of {@link #CLUSTER_SECRET} that makes the cluster generate a secret. */
     public static final String SECRET_MADE = "generate";
 
@@ -48,6 +52,15 @@ public final class SettingKeys {
     private static final Text ANY_OR_EMPTY =
             new Text(ANY.accepted(), ANY.bound(), Trait.ACCEPTS_EMPTY);
     private static final Text SECRET = new Text(ANY.accepted(), ANY.bound(), Trait.SECRET);
+    private static final Text KEY_OR_GENERATED =
+            new Text(
+                    text ->
+                            text.isEmpty()
+                                    || text.equals(GENERATED_KEY)
+                                    || (TokenKey.of(text).isPresent()
+                                            && !TokenKey.isPublished(text)),
+                    new Phrase("'generated', or your own key of at least 32 bytes in Base64"),
+                    Trait.SECRET);
 
     /**
      * The type of settings whose value is a file path. It rejects Windows paths that were written
@@ -258,6 +271,10 @@ public final class SettingKeys {
                     "nacos.core.auth.default.token.secret.key",
                     "nacos.auth.token",
                     "nacos.plugin.auth.nacos.token.secret.key");
+    public static final SettingKey<String> SECOND_TOKEN_KEY =
+            ACCOUNTS.guard(
+                    SettingKey.text("pharos.auth.second-token-key", "", KEY_OR_GENERATED),
+                    "A second key whose access tokens this node accepts, so that you can change the signing key one node at a time. The node signs no tokens with the second key. The value 'generated' stands for the key that the cluster generates. Remove this setting when the change is complete.");
     public static final SettingKey<Duration> TOKEN_LIFE =
             ACCOUNTS.equal(
                     SettingKey.duration(

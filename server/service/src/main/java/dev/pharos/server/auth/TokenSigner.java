@@ -7,10 +7,12 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.pharos.server.files.Hmac;
+import dev.pharos.server.files.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 import javax.crypto.spec.SecretKeySpec;
@@ -30,6 +32,7 @@ public final class TokenSigner {
     private static final int KEY_512 = 64;
     private static final int TOKEN_MAX = 4096;
     private static final int PARTS = 3;
+    private static final int ID_BYTES = 12;
 
     /** The start of the header of every token from Pharos or Nacos. */
     private static final String HEADER_START = "{\"alg\":\"HS";
@@ -67,6 +70,16 @@ public final class TokenSigner {
         }
     }
 
+    /**
+     * Returns a digest that identifies a valid token. It leaves out the signature, because Base64
+     * has several spellings for the same signature.
+     */
+    public static String idOf(String token) {
+        return encode(
+                Arrays.copyOf(Sha256.of(token.substring(0, token.lastIndexOf('.'))), ID_BYTES));
+    }
+
+    /** Returns a new token. It differs from all other tokens, even if the claims are equal. */
     public String sign(Claims claims) {
         String signed = header + '.' + encode(json(claims));
         return signed + '.' + encode(Hmac.of(key, signed.getBytes(UTF_8)));
@@ -102,6 +115,7 @@ public final class TokenSigner {
             if (claims.mark().isPresent()) {
                 json.writeStringField("mark", claims.mark().get());
             }
+            json.writeStringField("jti", encode(Secrets.randomBytes(ID_BYTES)));
             json.writeEndObject();
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);

@@ -8,6 +8,7 @@ import dev.pharos.core.access.AccessCommand.CreateToken;
 import dev.pharos.core.access.AccessCommand.CreateUser;
 import dev.pharos.core.access.AccessCommand.GrantPermission;
 import dev.pharos.core.access.AccessCommand.GrantRole;
+import dev.pharos.core.access.AccessCommand.LogOut;
 import dev.pharos.core.access.AccessCommand.RecordChange;
 import dev.pharos.core.access.AccessCommand.RecordTokenUses;
 import dev.pharos.core.access.AccessCommand.RemoveUser;
@@ -20,6 +21,7 @@ import dev.pharos.core.access.AccessState;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.access.AuditEntry;
+import dev.pharos.core.access.Logouts;
 import dev.pharos.core.access.Permission;
 import dev.pharos.core.access.User;
 import dev.pharos.core.config.Author;
@@ -50,6 +52,7 @@ final class AccessCodec {
                 AccessCodec::permission,
                 AccessView::with);
         codec.parts(30, view -> view.tokens().values(), AccessCodec::token, AccessView::with);
+        codec.parts(33, view -> view.logouts().values(), AccessCodec::logouts, AccessView::with);
         codec.parts(12, view -> view.audit().values(), AccessCodec::entry, AccessView::with);
 
         Variants<AccessCommand> all = codec.commands();
@@ -66,6 +69,7 @@ final class AccessCodec {
         all.add(114, CreateToken.class, signed(AccessCodec::createToken));
         all.add(115, RevokeToken.class, signed(AccessCodec::revokeToken));
         all.add(116, RecordTokenUses.class, signed(AccessCodec::recordTokenUses));
+        all.add(124, LogOut.class, signed(AccessCodec::logOut));
         Format<AccessCommand> inner = Format.of(all::write, in -> readInner(all, in));
         all.add(
                 CODED,
@@ -155,11 +159,29 @@ final class AccessCodec {
         return new RecordTokenUses(io.list(RecordTokenUses::uses, AccessCodec::tokenUse), by, at);
     }
 
+    private static LogOut logOut(Fields<LogOut> io, Author by, long at) {
+        return new LogOut(
+                io.text(LogOut::user), io.field(LogOut::token, AccessCodec::ended), by, at);
+    }
+
+    private static Logouts logouts(Fields<Logouts> io) {
+        return new Logouts(
+                io.text(Logouts::user),
+                io.int64(Logouts::allUntilMillis),
+                io.list(Logouts::tokens, AccessCodec::ended));
+    }
+
+    private static Logouts.Token ended(Fields<Logouts.Token> io) {
+        return new Logouts.Token(
+                io.text(Logouts.Token::id), io.int64(Logouts.Token::expiresMillis));
+    }
+
     private static AccessView counters(AccessView view, Fields<AccessView> io) {
         return new AccessView(
                 view.users(),
                 view.tokens(),
                 view.permissions(),
+                view.logouts(),
                 io.optional(AccessView::signingKey, Formats.TEXT),
                 io.flag(AccessView::isClaimed),
                 view.audit(),

@@ -36,7 +36,8 @@ final class CommandBatchCodecLaws {
                             .collect(Collectors.toSet()),
                     Set.of(15, 109, 110, 111, 112, 113, 114, 115, 116, 117),
                     Set.of(118),
-                    Set.of(119, 120));
+                    Set.of(119, 120),
+                    Set.of(121, 122, 123));
 
     private final StringPool strings = new StringPool(); // shared by all entries of a test
 

@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.codec;
 
 import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.access.ApiToken;
+import dev.pharos.core.access.Logouts;
 import dev.pharos.core.access.Permission;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.config.Author;
@@ -56,7 +57,7 @@ import java.util.function.Supplier;
 final class RandomCommands {
     static final int CONFIG_TYPES = 12;
     static final int SERVICE_TYPES = 13;
-    static final int ACCESS_TYPES = 14;
+    static final int ACCESS_TYPES = 15;
     static final int REVIEW_TYPES = 14;
     static final int LOCK_TYPES = 6;
     static final int WEBHOOK_TYPES = 5;
@@ -208,6 +209,12 @@ final class RandomCommands {
                             author(),
                             atMillis);
             case 13 -> new AccessCommand.Coded(access(random.nextInt(type)));
+            case 14 ->
+                    new AccessCommand.LogOut(
+                            text(),
+                            new Logouts.Token(text(), random.nextLong()),
+                            author(),
+                            atMillis);
             default -> new AccessCommand.RecordChange(text(), author(), atMillis);
         };
     }

@@ -9,6 +9,7 @@ import dev.pharos.server.api.auth.AccountEndpoints;
 import dev.pharos.server.api.auth.AuditEndpoints;
 import dev.pharos.server.api.auth.HttpAuthenticator;
 import dev.pharos.server.api.auth.LoginEndpoints;
+import dev.pharos.server.api.auth.LogoutEndpoints;
 import dev.pharos.server.api.config.CapacityEndpoints;
 import dev.pharos.server.api.config.ConfigBodies;
 import dev.pharos.server.api.config.ConfigContentEndpoints;
@@ -256,6 +257,7 @@ public final class HttpApis {
         return Operation.of(
                 "Accounts",
                 new LoginEndpoints(accounts.logins(), accounts.accounts(), authenticator),
+                new LogoutEndpoints(accounts.verifier()),
                 new AccountEndpoints(accounts.accounts(), !settings.of(SettingKeys.FIRST_ADMIN)),
                 new AuditEndpoints(accounts.audit()));
     }

@@ -1,6 +1,7 @@
 package dev.pharos.server.bootstrap.node;
 
 import dev.pharos.core.access.AccessState;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.auth.ApiTokenEndpoints;
 import dev.pharos.server.api.auth.LoginReportEndpoints;
 import dev.pharos.server.api.auth.SignOnEndpoints;
@@ -15,18 +16,21 @@ import dev.pharos.server.service.account.ProviderAccounts;
 import dev.pharos.server.service.account.ProviderLogins;
 import dev.pharos.server.service.account.TokenExpiryWatch;
 import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /** Assembles single sign-on, API tokens and the login report. */
 final class LoginFeatures {
     private static final Duration PROVIDER_CHECKS = Duration.ofSeconds(30);
     private static final Duration EXPIRY_CHECKS = Duration.ofMinutes(10);
     private static final Duration CONNECTION_CHECKS = Duration.ofSeconds(1);
+    private static final Duration KEY_CHECKS = Duration.ofSeconds(1);
 
     private final NodeCore node;
     private final NodeRuntime runtime;
@@ -52,6 +56,9 @@ final class LoginFeatures {
         Optional<ProviderLogins> signOn =
                 settings.isOn() ? Optional.of(startSignOn(settings)) : Optional.empty();
         watchAccounts(signOn);
+        if (!node.settings().of(SettingKeys.SECOND_TOKEN_KEY).isEmpty()) {
+            prepareKeyChange();
+        }
         timer.start(
                 runtime,
                 CONNECTION_CHECKS,
@@ -64,6 +71,24 @@ final class LoginFeatures {
                 new ApiTokenEndpoints(
                         new ApiTokenService(accounts.accountLog(), accounts.access())),
                 new LoginReportEndpoints(reports));
+    }
+
+    private void prepareKeyChange() {
+        LoggerFactory.getLogger("dev.pharos")
+                .warn(
+                        "{}",
+                        new Phrase(
+                                        "{key} is set, so this node accepts the access tokens of two keys. Remove the setting when the change of the signing key is complete")
+                                .with("key", SettingKeys.SECOND_TOKEN_KEY));
+        var sessions = accounts.sessions();
+        timer.start(
+                runtime,
+                KEY_CHECKS,
+                runtime.tasks(),
+                sessions::lacksSecondKey,
+                () -> {
+                    var _ = sessions.generateKey(); // The next check repeats a failed attempt.
+                });
     }
 
     private ProviderLogins startSignOn(SignOnSettings settings)

@@ -34,8 +34,11 @@ public record AuthSettings(Settings settings) {
      */
     public SessionTokens.Settings tokens() {
         String key = settings.of(SettingKeys.TOKEN_KEY);
+        String second = settings.of(SettingKeys.SECOND_TOKEN_KEY);
         return new SessionTokens.Settings(
                 TokenKey.isPublished(key) ? Optional.empty() : TokenKey.of(key),
+                TokenKey.of(second),
+                second.equals(SettingKeys.GENERATED_KEY),
                 settings.of(SettingKeys.TOKEN_LIFE));
     }
 

@@ -45,6 +45,7 @@ public record CommonAccountsFile(Path path) implements CommonAccounts {
                         accounts.users(),
                         ImmutableTreeMap.empty(),
                         accounts.permissions(),
+                        ImmutableTreeMap.empty(),
                         Optional.empty(),
                         false,
                         ImmutableTreeMap.empty(),

@@ -70,9 +70,8 @@ public final class AccountLog {
     }
 
     CompletionStage<Void> append(Caller caller, AccessCommand command) {
-        // The uses of tokens get no audit entry.
-        boolean isAudited = !(command instanceof AccessCommand.RecordTokenUses);
-        return commands.append(caller, isAudited ? new AccessCommand.Coded(command) : command)
+        return commands.append(
+                        caller, command.isAudited() ? new AccessCommand.Coded(command) : command)
                 .thenAccept(_ -> {});
     }
 

@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /** Signs and reads the access tokens that a login returns. Thread-safe. Never blocks. */
 public final class SessionTokens {
@@ -24,20 +23,23 @@ public final class SessionTokens {
 
     private final AccountLog accounts;
     private final Settings settings;
-    private volatile @Nullable KeyedSigner signer;
 
     /**
      * The settings for tokens.
      *
      * @param key the key that signs tokens, or empty to let the cluster generate a key
+     * @param secondKey a further key whose tokens are accepted while the signing key changes
+     * @param acceptsGenerated whether the cluster's generated key is such a further key
      * @param life the time until a token expires
      */
-    public record Settings(Optional<TokenKey> key, Duration life) {}
+    public record Settings(
+            Optional<TokenKey> key,
+            Optional<TokenKey> secondKey,
+            boolean acceptsGenerated,
+            Duration life) {}
 
     /** The result of a successful login. */
     public record Session(String user, String token, long seconds, boolean isAdmin) {}
-
-    private record KeyedSigner(String key, TokenSigner signer) {}
 
     public SessionTokens(AccountLog accounts, Settings settings) {
         this.accounts = accounts;
@@ -57,53 +59,65 @@ public final class SessionTokens {
         Claims claims =
                 new Claims(user, accounts.millis() / 1000 + seconds, Optional.of(mark(hash)));
         return signer().thenApply(
-                        keyed -> new Session(user, keyed.signer().sign(claims), seconds, isAdmin));
+                        signer -> new Session(user, signer.sign(claims), seconds, isAdmin));
     }
 
-    /** Returns the content of a token if its signature is valid. */
+    /** Returns the content of a token if the signing key or the second key has signed it. */
     Optional<Claims> read(String token) {
-        return currentSigner().flatMap(keyed -> keyed.signer().verify(token));
+        return verify(signingKey(), token).or(() -> verify(secondKey(), token));
     }
 
     boolean hasKey() {
-        return currentSigner().isPresent();
+        return signingKey().isPresent();
+    }
+
+    /**
+     * Returns whether the second key is the generated key, and does not exist yet. All nodes must
+     * know that key before the first node signs with it.
+     */
+    public boolean lacksSecondKey() {
+        return settings.acceptsGenerated() && secondKey().isEmpty();
+    }
+
+    /** Generates the cluster's key. The stage fails if the cluster already has a key. */
+    public CompletionStage<Void> generateKey() {
+        String key = Base64.getEncoder().encodeToString(Secrets.randomBytes(TokenSigner.KEY_MIN));
+        return accounts.append(
+                Caller.NODE, new SetSigningKey(key, AccountLog.NODE, accounts.millis()));
     }
 
     /**
      * Returns the token signer. It uses the configured key, or else the cluster's key, which is
      * generated on first use.
      */
-    private CompletionStage<KeyedSigner> signer() {
-        Optional<KeyedSigner> current = currentSigner();
-        if (current.isPresent()) {
-            return CompletableFuture.completedStage(current.get());
+    private CompletionStage<TokenSigner> signer() {
+        Optional<String> key = signingKey();
+        if (key.isPresent()) {
+            return CompletableFuture.completedStage(signerOf(key.get()));
         }
-        byte[] key = Secrets.randomBytes(TokenSigner.KEY_MIN);
-        SetSigningKey command =
-                new SetSigningKey(
-                        Base64.getEncoder().encodeToString(key),
-                        AccountLog.NODE,
-                        accounts.millis());
-        return accounts.append(Caller.NODE, command)
+        return generateKey()
                 .handle(
                         (_, failure) ->
-                                currentSigner()
-                                        .orElseThrow(() -> new CompletionException(failure)));
+                                signingKey().orElseThrow(() -> new CompletionException(failure)))
+                .thenApply(SessionTokens::signerOf);
     }
 
-    private Optional<KeyedSigner> currentSigner() {
-        Optional<String> key = settings.key().map(TokenKey::base64).or(accounts.view()::signingKey);
-        if (key.isEmpty()) {
-            return Optional.empty();
-        }
-        KeyedSigner now = signer;
-        if (now == null || !now.key().equals(key.get())) {
-            now =
-                    new KeyedSigner(
-                            key.get(), new TokenSigner(Base64.getDecoder().decode(key.get())));
-            signer = now;
-        }
-        return Optional.of(now);
+    private Optional<String> signingKey() {
+        return settings.key().map(TokenKey::base64).or(accounts.view()::signingKey);
+    }
+
+    private Optional<String> secondKey() {
+        return settings.acceptsGenerated()
+                ? accounts.view().signingKey()
+                : settings.secondKey().map(TokenKey::base64);
+    }
+
+    private static Optional<Claims> verify(Optional<String> key, String token) {
+        return key.flatMap(one -> signerOf(one).verify(token));
+    }
+
+    private static TokenSigner signerOf(String key) {
+        return new TokenSigner(Base64.getDecoder().decode(key));
     }
 
     /**

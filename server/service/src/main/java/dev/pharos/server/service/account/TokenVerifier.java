@@ -1,12 +1,15 @@
 package dev.pharos.server.service.account;
 
+import dev.pharos.core.access.AccessCommand.LogOut;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.ApiToken;
+import dev.pharos.core.access.Logouts;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.TokenSigner;
 import dev.pharos.server.auth.TokenSigner.Claims;
+import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Principal;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 
 /**
  * Recognizes a caller by the token in its request. This is the token from a login, the secret of an
@@ -79,6 +83,32 @@ public final class TokenVerifier {
         return cached(token, ip).orElseGet(() -> verifyOwn(token, ip));
     }
 
+    /**
+     * Ends the token from a login on all nodes. The token itself proves the right to end it.
+     * Succeeds if the token has already expired or ended.
+     */
+    public CompletionStage<Void> logOut(Caller caller, String token) {
+        Claims claims = claimsOf(token);
+        Logouts.Token session = sessionOf(token, claims);
+        if (session.expiresMillis() + SKEW_MILLIS < accounts.millis()
+                || accounts.view().isLoggedOut(claims.user(), session)) {
+            return CompletableFuture.completedStage(null);
+        }
+        Caller owner = caller.with(new Principal.Account(claims.user()));
+        return accounts.append(
+                owner,
+                new LogOut(claims.user(), session, AccountLog.author(owner), accounts.millis()));
+    }
+
+    private Claims claimsOf(String token) {
+        return sessions.read(token)
+                .orElseThrow(() -> invalid(new Phrase("the token is invalid; log in again")));
+    }
+
+    private static Logouts.Token sessionOf(String token, Claims claims) {
+        return new Logouts.Token(TokenSigner.idOf(token), claims.expiresSeconds() * 1000);
+    }
+
     private Optional<Principal> cached(String token, String ip) {
         VerifiedToken known = verified.get(token);
         return known == null ? Optional.empty() : known.use(ip);
@@ -86,26 +116,36 @@ public final class TokenVerifier {
 
     private Principal verifyOwn(String token, String ip) {
         if (token.startsWith(ApiTokenLogins.PREFIX)) {
-            return useApiToken(token, apiTokens.findBySecret(token), Long.MAX_VALUE, ip);
+            return useApiToken(token, apiTokens.findBySecret(token), UnaryOperator.identity(), ip);
         }
-        Claims claims =
-                sessions.read(token)
-                        .orElseThrow(
-                                () -> invalid(new Phrase("the token is invalid; log in again")));
+        Claims claims = claimsOf(token);
         long untilMillis = claims.expiresSeconds() * 1000 + SKEW_MILLIS;
         if (untilMillis < accounts.millis()) {
             throw expired();
         }
+        Logouts.Token session = sessionOf(token, claims);
         AccessView view = accounts.view();
+        if (view.isLoggedOut(claims.user(), session)) {
+            throw FaultException.unauthenticated(
+                    new Phrase("a logout has ended the token; log in again"));
+        }
+        UnaryOperator<VerifiedToken> whileValid =
+                checked ->
+                        from ->
+                                untilMillis < accounts.millis()
+                                                || accounts.view()
+                                                        .isLoggedOut(claims.user(), session)
+                                        ? Optional.empty()
+                                        : checked.use(from);
         Optional<User> user = view.users().get(claims.user());
         if (user.isEmpty() && claims.user().startsWith(ApiToken.USER_PREFIX)) {
             Optional<ApiToken> found =
                     view.tokenOfUser(claims.user()).filter(one -> isMarkedWith(claims, one.hash()));
-            return useApiToken(token, found, untilMillis, ip);
+            return useApiToken(token, found, whileValid, ip);
         }
         return user.filter(
                         one -> claims.mark().isEmpty() || isMarkedWith(claims, one.passwordHash()))
-                .flatMap(one -> remember(token, until(untilMillis, verified(one)), ip))
+                .flatMap(one -> remember(token, whileValid.apply(verified(one)), ip))
                 .orElseThrow(
                         () ->
                                 invalid(
@@ -115,9 +155,8 @@ public final class TokenVerifier {
     }
 
     private Principal useApiToken(
-            String token, Optional<ApiToken> found, long untilMillis, String ip) {
-        return found.flatMap(
-                        one -> remember(token, until(untilMillis, apiTokens.verified(one)), ip))
+            String token, Optional<ApiToken> found, UnaryOperator<VerifiedToken> limit, String ip) {
+        return found.flatMap(one -> remember(token, limit.apply(apiTokens.verified(one)), ip))
                 .orElseThrow(() -> apiTokens.refusal(found));
     }
 
@@ -127,10 +166,6 @@ public final class TokenVerifier {
                 accounts.user(user.name())
                         .filter(now -> now.passwordHash().equals(user.passwordHash()))
                         .map(_ -> principal);
-    }
-
-    private VerifiedToken until(long untilMillis, VerifiedToken token) {
-        return ip -> untilMillis < accounts.millis() ? Optional.empty() : token.use(ip);
     }
 
     private Optional<Principal> remember(String token, VerifiedToken checked, String ip) {
