@@ -36,7 +36,8 @@ public final class ReplayMain {
         Targets targets = new Targets(main, ReplayTarget.parse(arguments[1]), console.orElse(main));
         boolean good = true;
         for (String scenario : scenarios) {
-            ScenarioResult result = ScenarioResult.of(scenario, targets, ReplayClock.real());
+            ScenarioResult result =
+                    ScenarioResult.of(scenario, targets, ReplayClock.real(), () -> {});
             out.println(result.details());
             out.println(result.summary());
             good &= result.faults().isEmpty();

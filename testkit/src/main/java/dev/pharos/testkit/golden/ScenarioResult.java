@@ -19,13 +19,16 @@ record ScenarioResult(
 
     /**
      * Replays a scenario, after those that it needs. Thread: blocks for the length of the scenario.
+     *
+     * @param between runs after each of the earlier scenarios
      */
-    static ScenarioResult of(String scenario, Targets targets, ReplayClock clock)
+    static ScenarioResult of(String scenario, Targets targets, ReplayClock clock, Runnable between)
             throws InterruptedException {
         Servers servers = new Servers(targets, Recordings.ofLegacyAlone(scenario).keySet());
         String version = Recordings.version(scenario);
         for (String earlier : Recordings.before(scenario)) {
             Replayer.play(Recordings.scenario(earlier), servers, version, clock);
+            between.run();
         }
         Map<String, RecordedAnswer> answers =
                 Replayer.play(Recordings.scenario(scenario), servers, version, clock);

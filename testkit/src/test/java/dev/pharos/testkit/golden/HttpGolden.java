@@ -2,6 +2,8 @@ package dev.pharos.testkit.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.server.folder.DataFolder;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.EmbeddedNode;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.TestNode;
@@ -154,8 +156,21 @@ final class HttpGolden {
                     Recordings.hasLogin(scenario)
                             ? ReplayClock.atMost(WITH_LOGIN_PAUSE)
                             : ReplayClock.real();
-            return ScenarioResult.of(scenario, targets, clock);
+            return ScenarioResult.of(scenario, targets, clock, () -> demote(scenario, main));
         }
+    }
+
+    /**
+     * Takes the administrator role from the user nacos. On the recorded server, scenario 61 did
+     * that with a request that Pharos refuses, because no administrator would be left.
+     */
+    private static void demote(String scenario, TestNode node) {
+        String data = FOLDER.resolve(scenario).resolve(AS_PROCESSES ? "data" : "").toString();
+        Cli.Result added = Cli.run("user", "add", "keeper", "--admin", "--data", data);
+        assertThat(added.status()).as(added.text()).isZero();
+        String token = DataFolder.operatorToken(Path.of(data)).orElseThrow();
+        String[] form = {"role", "ROLE_ADMIN", "username", "nacos", "accessToken", token};
+        assertThat(node.curl().ask("DELETE", "/v1/auth/roles", form)).contains("ok!");
     }
 
     /** Starts a second node if some requests go there; else returns the main one. */

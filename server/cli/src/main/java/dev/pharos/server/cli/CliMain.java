@@ -10,6 +10,7 @@ import dev.pharos.server.cli.admin.DatabaseCli;
 import dev.pharos.server.cli.admin.EncryptionCli;
 import dev.pharos.server.cli.admin.LoginReportCli;
 import dev.pharos.server.cli.admin.NamespaceCli;
+import dev.pharos.server.cli.admin.PermissionCli;
 import dev.pharos.server.cli.admin.TokenCli;
 import dev.pharos.server.cli.admin.UserCli;
 import dev.pharos.server.cli.admin.WebhookCli;
@@ -80,6 +81,7 @@ public final class CliMain implements LanguageChoice {
                     NamespaceCli.class,
                     ServiceCli.class,
                     UserCli.class,
+                    PermissionCli.class,
                     TokenCli.class,
                     LoginReportCli.class,
                     AuditCli.class,

@@ -24,6 +24,13 @@ public record Permission(String role, String resource, String action)
             Pattern.compile("\\.\\*:|:\\.\\*|/\\.\\*|[|()\\[\\]{}+?^$\\\\]");
 
     /**
+     * Finds an empty group, a space beside a separator or at an end, or a part that makes sense
+     * only as a regular expression.
+     */
+    private static final Pattern NO_NAME =
+            Pattern.compile("^[^:]*::|(^|:)\\s|\\s(:|$)|(^|:)\\.\\*:|[|\\\\]|\\[.*]");
+
+    /**
      * Nacos 3 checks each request of its AI API against {@code NAMESPACE:DEFAULT_GROUP:ai/NAME}.
      */
     private static final Pattern ALL_AI = Pattern.compile("[^:]*:(\\*|DEFAULT_GROUP):ai/\\*");
@@ -45,6 +52,42 @@ public record Permission(String role, String resource, String action)
     /** Returns whether a resource pattern means more in Nacos than in Pharos. */
     public static boolean isExpression(String resource) {
         return EXPRESSION.matcher(resource).find();
+    }
+
+    /** Returns whether this permission can ever allow a request. */
+    public boolean canMatch() {
+        return hasAction() && hasTarget();
+    }
+
+    /** Returns whether the action allows reading or writing. */
+    public boolean hasAction() {
+        return Action.READ.isIn(action) || Action.WRITE.isIn(action);
+    }
+
+    /**
+     * Returns whether the resource pattern can match a configuration, a service or an AI object.
+     * The target need not exist yet.
+     */
+    public boolean hasTarget() {
+        String pattern = canonicalResource();
+        if (NO_NAME.matcher(pattern).find()) {
+            return false;
+        }
+        int slash = pattern.indexOf('/');
+        String head = slash < 0 ? pattern : pattern.substring(0, slash);
+        int last = head.lastIndexOf(':');
+        if (last == head.indexOf(':')) {
+            return head.contains("*"); // The wildcard must stand for the missing parts.
+        }
+        String name = pattern.substring(last + 1);
+        return isForAllAi(pattern) || canBeOf("config/", name) || canBeOf("naming/", name);
+    }
+
+    private static boolean canBeOf(String kind, String name) {
+        int star = name.indexOf('*');
+        return name.startsWith(kind)
+                ? name.length() > kind.length()
+                : star >= 0 && kind.startsWith(name.substring(0, star));
     }
 
     /** Returns whether any of the granted permissions allows the action on the target. */

@@ -24,6 +24,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class AccessStateTest {
     private static final Author ROOT = new Author("nacos", "127.0.0.1");
@@ -168,5 +169,70 @@ final class AccessStateTest {
 
     private static AccessCommand allow(String role, String resource, String action) {
         return new GrantPermission(new Permission(role, resource, action), ROOT, 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "*",
+                "dev*",
+                "dev:*",
+                ":*:*",
+                "dev:a:b:*",
+                "dev:com.*:*",
+                "*:config/*",
+                "dev:*:*.yaml",
+                "dev:G:config/a",
+                "dev:G:nam*",
+                "dev:*:naming/providers:a.B$C::",
+                "dev:*:ai/*"
+            })
+    void findsATargetFor(String resource) {
+        assertThat(new Permission("r", resource, "r").hasTarget()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "dev",
+                "dev:G",
+                "dev:config/*",
+                "dev::*",
+                "dev:*:",
+                "dev:G:a.yaml",
+                "dev:*:config",
+                "dev:*:config/",
+                "dev:*:configs/*",
+                "dev:*:ai/pdf",
+                "dev:.*:.*",
+                "dev:.*:*",
+                "(a|b):*:*",
+                "dev: *:*",
+                "dev:*:* "
+            })
+    void findsNoTargetFor(String resource) {
+        assertThat(new Permission("r", resource, "r").hasTarget()).isFalse();
+    }
+
+    @Test
+    void limitsTheLogoutsOfAUserWithoutRevivingAToken() {
+        int count = Logouts.TOKENS_MAX + 50;
+        for (int i = 1; i <= count; i++) {
+            state.apply(new AccessCommand.LogOut("ann", new Logouts.Token("t" + i, i), ROOT, 0));
+        }
+        AccessView view = state.view();
+        assertThat(view.logouts().get("ann").orElseThrow().tokens()).hasSize(Logouts.TOKENS_MAX);
+        for (int i = 1; i <= count; i++) {
+            assertThat(view.isLoggedOut("ann", new Logouts.Token("t" + i, i))).isTrue();
+        }
+        assertThat(view.isLoggedOut("ann", new Logouts.Token("other", count))).isFalse();
+        assertThat(view.isLoggedOut("bob", new Logouts.Token("other", 1))).isFalse();
+        assertThat(view.audit().values()).isEmpty();
+
+        long later = count + AccessState.LOGOUT_MARGIN_MILLIS + 1;
+        state.apply(new AccessCommand.LogOut("bob", new Logouts.Token("t", later), ROOT, later));
+        assertThat(state.view().logouts().values())
+                .extracting(Logouts::user)
+                .containsExactly("bob");
     }
 }

@@ -230,10 +230,6 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
         return done(request, changed, "update user");
     }
 
-    /**
-     * Revokes a role from one user, or from all users. Only API v1 can revoke the administrator
-     * role from all users at once, as in Nacos 2.5.1.
-     */
     private CompletionStage<HttpResponse> revokeRole(Request request) {
         Optional<String> user = request.get(SOME_USER);
         String role = request.get(ROLE);
@@ -241,7 +237,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                 request,
                 user.isPresent()
                         ? accounts.revokeRole(request.caller(), role, user.get())
-                        : accounts.removeRole(request.caller(), role, request.api() == Api.AUTH_V1),
+                        : accounts.removeRole(request.caller(), role),
                 "delete role of user " + user.orElse(""));
     }
 

@@ -120,10 +120,61 @@ final class AuthApiTest {
         String last = "&username=nacos";
         for (String path : new String[] {"/v1/auth/roles", "/v3/auth/role"}) {
             assertThat(delete(path + "?role=ROLE_ADMIN" + last)).contains("last administrator");
+            for (String all : new String[] {"", "&username="}) {
+                assertThat(delete(path + "?role=ROLE_ADMIN" + all))
+                        .contains("from each user separately");
+            }
         }
-        assertThat(delete("/v3/auth/role?role=ROLE_ADMIN")).contains("from each user separately");
         assertThat(delete("/v3/auth/user?username=nacos")).contains("cannot be removed");
         assertThat(get("/v3/auth/user/search?username=nac")).contains("nacos");
+    }
+
+    @Test
+    void refusesAGrantThatMatchesNothing() throws Exception {
+        node.user(admin, "ann", "public:*:*", "r");
+        for (String path : new String[] {"/v1/auth/permissions", "/v3/auth/permission"}) {
+            assertThat(
+                            node.answer(
+                                    "POST",
+                                    path,
+                                    "role=r-ann&resource=shop&action=r",
+                                    "accessToken",
+                                    admin))
+                    .startsWith("400")
+                    .contains("NAMESPACE:GROUP:*");
+            assertThat(
+                            node.answer(
+                                    "POST",
+                                    path,
+                                    "role=r-ann&resource=shop:*:*&action=all",
+                                    "accessToken",
+                                    admin))
+                    .startsWith("400")
+                    .contains("r, w or rw");
+            assertThat(delete(path + "?role=r-ann&resource=shop&action=all")).contains("ok!");
+        }
+    }
+
+    @Test
+    void aLogoutEndsOnlyItsToken() throws Exception {
+        String first = node.user(admin, "ann", "public:*:*", "r");
+        String second = node.token("ann", "pw");
+        String rights = "/v3/console/ops/rights";
+        String logout = "/v3/auth/user/logout";
+        assertThat(node.status("GET", rights, "accessToken", first)).isEqualTo(200);
+
+        assertThat(node.status("POST", logout, "accessToken", first)).isEqualTo(200);
+        assertThat(node.answer("GET", rights, "", "accessToken", first))
+                .startsWith("403")
+                .contains("logout");
+        assertThat(node.status("GET", rights, "accessToken", first + "="))
+                .as("another spelling of the signature")
+                .isEqualTo(403);
+        assertThat(node.status("GET", rights, "accessToken", second)).isEqualTo(200);
+
+        assertThat(node.status("POST", logout, "accessToken", first)).isEqualTo(200);
+        assertThat(node.status("POST", logout)).isEqualTo(403);
+        assertThat(node.status("POST", logout, "accessToken", "no.such.token")).isEqualTo(403);
     }
 
     @Test

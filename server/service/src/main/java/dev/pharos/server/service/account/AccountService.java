@@ -333,14 +333,10 @@ public final class AccountService {
 
     /**
      * Revokes a role from all users and removes its permissions. Succeeds if the role does not
-     * exist.
-     *
-     * @param isAdminRoleAllowed whether the administrator role may be removed, which leaves the
-     *     cluster without an administrator
+     * exist. The administrator role cannot be removed.
      */
-    public CompletionStage<Void> removeRole(
-            Caller caller, String role, boolean isAdminRoleAllowed) {
-        if (role.equals(User.ADMIN_ROLE) && !isAdminRoleAllowed) {
+    public CompletionStage<Void> removeRole(Caller caller, String role) {
+        if (role.equals(User.ADMIN_ROLE)) {
             access.requireAdmin(caller, new Phrase("roles"));
             throw refusedRole(
                     role,
@@ -355,10 +351,21 @@ public final class AccountService {
         return append(caller, (by, at) -> new RevokeRole(role, user, by, at));
     }
 
+    /** Grants a permission, unless it can match nothing. */
     public CompletionStage<Void> grant(Caller caller, Permission permission) {
         access.requireAdmin(caller, new Phrase("permissions"));
         check("resource", permission.resource(), RESOURCE_MAX);
         check("action", permission.action(), NAME_MAX);
+        if (!permission.hasTarget()) {
+            throw FaultException.invalid(
+                    "resource",
+                    permission.resource(),
+                    new Phrase(
+                            "NAMESPACE:GROUP:*, NAMESPACE:GROUP:config/DATA_ID, NAMESPACE:GROUP:naming/SERVICE or NAMESPACE:*:ai/*, such as dev:*:* for a whole namespace; the only wildcard is *"));
+        }
+        if (!permission.hasAction()) {
+            throw FaultException.invalid("action", permission.action(), new Phrase("r, w or rw"));
+        }
         return append(caller, (by, at) -> new GrantPermission(permission, by, at));
     }
 

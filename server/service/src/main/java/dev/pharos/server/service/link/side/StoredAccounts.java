@@ -53,7 +53,9 @@ public record StoredAccounts(List<User> users, List<Permission> permissions) {
         Set<Permission> granted = Set.copyOf(permissions);
         Set<String> incomplete = new HashSet<>();
         for (Permission one : other.permissions) {
-            if (!granted.contains(one) && !Permission.isExpression(one.resource())) {
+            if (!granted.contains(one)
+                    && one.canMatch()
+                    && !Permission.isExpression(one.resource())) {
                 incomplete.add(one.role());
             }
         }
