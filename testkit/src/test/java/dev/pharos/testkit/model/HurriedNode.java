@@ -1,5 +1,6 @@
 package dev.pharos.testkit.model;
 
+import dev.pharos.core.access.AccessView;
 import dev.pharos.server.backup.BackupRestorer;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.folder.DataFolder;
@@ -45,7 +46,8 @@ final class HurriedNode implements AutoCloseable {
         try (DataFolder folder = DataFolder.open(data)) {
             // The name of that folder has the second, in which another restore may follow.
             FileUtils.delete(
-                    BackupRestorer.restoreTo(folder, backup, true, false, policy).orElseThrow());
+                    BackupRestorer.restoreTo(folder, backup, AccessView.EMPTY, true, false, policy)
+                            .orElseThrow());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.pharos.server.backup;
 
+import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.Restores;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.Subjects;
@@ -8,6 +9,7 @@ import dev.pharos.server.cluster.raft.snapshot.BackupFile;
 import dev.pharos.server.cluster.raft.snapshot.NodeSnapshotSource;
 import dev.pharos.server.cluster.raft.snapshot.StateSnapshotFile;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.files.OwnerOnly;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.folder.StoreBeginningFile;
 import dev.pharos.server.spi.PhrasedException;
@@ -44,6 +46,7 @@ public final class BackupRestorer {
     /**
      * Restores the backup as the initial state of a new Raft group, whose only member is this node.
      *
+     * @param previous the accounts that the restore replaces, whose revoked tokens stay revoked
      * @param force whether to move existing data into a subfolder, instead of failing
      * @param isLoss whether the backup replaces lost data, so that the node holds newer contents
      * @param policy what the next start does if the node's database differs from the backup
@@ -51,7 +54,12 @@ public final class BackupRestorer {
      * @throws IOException if the backup cannot be restored
      */
     public static Optional<Path> restoreTo(
-            DataFolder folder, Path backup, boolean force, boolean isLoss, RestorePolicy policy)
+            DataFolder folder,
+            Path backup,
+            AccessView previous,
+            boolean force,
+            boolean isLoss,
+            RestorePolicy policy)
             throws IOException {
         if (folder.hasData() && !force) {
             throw new PhrasedException(
@@ -62,14 +70,14 @@ public final class BackupRestorer {
         }
         Path fresh = folder.path().resolve(DataFolder.RESTORING);
         FileUtils.delete(fresh);
-        Files.createDirectory(fresh);
+        OwnerOnly.createFolder(fresh);
         String id = DataFolder.newId(new SecureRandom());
         InitialState.write(
-                fresh.resolve(folder.log().getFileName()),
+                OwnerOnly.createFolder(fresh.resolve(folder.log().getFileName())),
                 id,
                 into -> {
                     List<String> files = BackupFile.unpack(backup, into).files();
-                    adapt(into, policy);
+                    adapt(into, previous, policy);
                     NodeSnapshotSource.countContents(into);
                     return files;
                 });
@@ -93,7 +101,8 @@ public final class BackupRestorer {
      * removes the users and permissions, so that the node uses only the accounts in the database.
      * This prevents a deleted user or an old password from working again after the restore.
      */
-    private static void adapt(Path unpacked, RestorePolicy policy) throws IOException {
+    private static void adapt(Path unpacked, AccessView previous, RestorePolicy policy)
+            throws IOException {
         Path state = unpacked.resolve(StateSnapshotFile.NAME);
         Path whole = Files.move(state, unpacked.resolve(StateSnapshotFile.NAME + ".whole"));
         new StateSnapshotFile(whole)
@@ -102,7 +111,7 @@ public final class BackupRestorer {
                                 Subjects.isHold(part)
                                         || (policy == RestorePolicy.KEEP
                                                 && Subjects.isUserOrPermission(part)),
-                        accounts -> Restores.record(accounts, System.currentTimeMillis()),
+                        accounts -> Restores.record(accounts, previous, System.currentTimeMillis()),
                         state);
         FileUtils.sync(state);
         Files.delete(whole);
@@ -116,6 +125,7 @@ public final class BackupRestorer {
         }
         Path aside = folder.resolve(ASIDE + TIME.format(LocalDateTime.now(ZoneId.systemDefault())));
         Files.createDirectory(aside);
+        var _ = OwnerOnly.restrict(aside, Files.getOwner(aside));
         for (String name : old) {
             Files.move(folder.resolve(name), aside.resolve(name));
         }

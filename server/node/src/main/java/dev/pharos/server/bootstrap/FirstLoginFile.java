@@ -45,7 +45,7 @@ final class FirstLoginFile {
             // If the start script has already deleted the file, do not create the file again.
             // Nobody would delete it, so the password would stay on disk.
             if (login.isPresent() && Files.exists(file)) {
-                AtomicFile.writeSecret(
+                AtomicFile.write(
                         requireNonNull(file.getParent()),
                         requireNonNull(file.getFileName()).toString(),
                         login.get());

@@ -51,7 +51,7 @@ public record ClusterSecretFile(Path folder) {
             return before.get();
         }
         String secret = Secrets.random();
-        AtomicFile.writeSecret(folder, NAME, secret);
+        AtomicFile.write(folder, NAME, secret);
         return secret;
     }
 

@@ -12,6 +12,7 @@ import dev.pharos.server.diagnosis.LockOwner;
 import dev.pharos.server.diagnosis.PortOwner;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.files.OwnerOnly;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.finding.FindingKind;
@@ -27,12 +28,15 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
 
 /** The data folder of a node. While it is open, a lock keeps other nodes from using it. */
 public final class DataFolder implements AutoCloseable {
@@ -82,14 +86,14 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Creates the folder if necessary, and locks it.
+     * Creates the folder if necessary, locks it, and closes it to the other users of the machine.
      *
      * @throws IOException if another node is using the folder, or if the folder is not writable
      */
     public static DataFolder open(Path path) throws IOException {
         FileChannel lock;
         try {
-            Files.createDirectories(path);
+            OwnerOnly.createFolder(path);
             lock = FileChannel.open(path.resolve(LOCK), CREATE, READ, WRITE);
         } catch (IOException e) {
             throw new FindingException(notWritable(path, e));
@@ -101,7 +105,25 @@ public final class DataFolder implements AutoCloseable {
             throw new FindingException(locked);
         }
         folder.write("pid " + ProcessHandle.current().pid());
+        folder.keepOthersOut();
         return folder;
+    }
+
+    private void keepOthersOut() throws IOException {
+        UserPrincipal user = Files.getOwner(path.resolve(LOCK));
+        List<Path> open = new ArrayList<>(OwnerOnly.restrict(path, user));
+        if (Files.isSymbolicLink(log()) && Files.isDirectory(log())) {
+            open.addAll(OwnerOnly.restrict(log().toRealPath(), user));
+        }
+        if (!open.isEmpty()) {
+            LoggerFactory.getLogger(DataFolder.class)
+                    .warn(
+                            "{}",
+                            new Phrase(
+                                            "other users of this machine may be able to read the data folder {folder}, because Pharos cannot change the permissions of {file}. Restrict the access to the folder yourself, for example with the options of its mount")
+                                    .with("folder", path)
+                                    .with("file", open.getFirst()));
+        }
     }
 
     /** Returns whether {@link #open} has failed because another node has locked the folder. */
@@ -246,7 +268,7 @@ public final class DataFolder implements AutoCloseable {
         // Creates and syncs the folder of the Raft log first, and writes the node id afterwards. A
         // node id without that folder then always means data loss, and never an interrupted first
         // start.
-        Files.createDirectories(log());
+        OwnerOnly.createFolder(log());
         FileUtils.sync(path);
         setNodeId(id);
         return id;
@@ -292,7 +314,7 @@ public final class DataFolder implements AutoCloseable {
      */
     public String makeOperatorToken() throws IOException {
         String token = Secrets.random();
-        AtomicFile.writeSecret(path, OPERATOR_TOKEN, token);
+        AtomicFile.write(path, OPERATOR_TOKEN, token);
         return token;
     }
 
@@ -310,7 +332,7 @@ public final class DataFolder implements AutoCloseable {
 
     /** Writes the certificate and key that the command line presents to this node. */
     public void writeOperatorCertificate(String pem) throws IOException {
-        AtomicFile.writeSecret(path, OPERATOR_CERTIFICATE, pem);
+        AtomicFile.write(path, OPERATOR_CERTIFICATE, pem);
     }
 
     /**
@@ -374,7 +396,8 @@ public final class DataFolder implements AutoCloseable {
      */
     public static Optional<String> runningNodeNote(Path path) throws IOException {
         Path file = path.resolve(LOCK);
-        if (!Files.exists(file)) {
+        boolean isOfOtherUser = Files.isDirectory(path) && !Files.isReadable(path);
+        if (!Files.exists(file) && !isOfOtherUser) {
             return Optional.empty();
         }
         try (FileChannel channel = FileChannel.open(file, READ)) {

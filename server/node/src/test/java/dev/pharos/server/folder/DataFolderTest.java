@@ -9,8 +9,10 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -143,5 +145,37 @@ final class DataFolderTest {
             assertThatThrownBy(() -> folder.nodeId(new Random(2)))
                     .hasMessageContaining(file + " is missing, but there is " + folder.log());
         }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void closesANewAndAnExistingFolderToOtherUsers() throws IOException {
+        Path path = temp.resolve("data");
+        DataFolder.open(path).close();
+        assertThat(modeOf(path)).isEqualTo("rwx------");
+
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
+        DataFolder.open(path).close();
+        assertThat(modeOf(path)).isEqualTo("rwx------");
+    }
+
+    /** A folder with the sticky bit takes the same path as a volume of another owner. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void closesTheEntriesOfAFolderThatMustStayOpen() throws IOException {
+        Files.setAttribute(temp, "unix:mode", Integer.parseInt("1777", 8));
+        Path old = Files.writeString(temp.resolve("configurations"), "secret");
+        Files.setPosixFilePermissions(old, PosixFilePermissions.fromString("rw-rw-r--"));
+        try (DataFolder folder = DataFolder.open(temp)) {
+            var _ = folder.nodeId(new Random(1));
+            assertThat(modeOf(temp)).isEqualTo("rwxrwxrwx");
+            assertThat(modeOf(old)).isEqualTo("rw-------");
+            assertThat(modeOf(folder.log())).isEqualTo("rwx------");
+            assertThat(modeOf(temp.resolve("node-id"))).isEqualTo("rw-------");
+        }
+    }
+
+    private static String modeOf(Path path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 }

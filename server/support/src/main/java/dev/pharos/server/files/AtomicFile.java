@@ -6,16 +6,15 @@ import static java.util.Objects.requireNonNull;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
 
 /**
  * Writes small files atomically. Readers see either the old or the new content, never a partial
- * write.
+ * write. Only the user of this process can read the new file.
  */
 public final class AtomicFile {
     private AtomicFile() {}
 
-    /** Writes the new content into a temporary file. That file may already exist after a crash. */
+    /** Writes the new content into an empty temporary file. */
     public interface Writer {
         void writeTo(Path file) throws IOException;
     }
@@ -25,7 +24,9 @@ public final class AtomicFile {
      * The result survives a crash of the process, but not a crash of the machine.
      */
     public static void replace(Path file, Path temporary, Writer writer) throws IOException {
-        writer.writeTo(temporary);
+        // A temporary file that a crash has left behind may have the wrong permissions.
+        Files.deleteIfExists(temporary);
+        writer.writeTo(OwnerOnly.createFile(temporary));
         Files.move(temporary, file, ATOMIC_MOVE);
     }
 
@@ -48,23 +49,8 @@ public final class AtomicFile {
     /**
      * Replaces the content of the file {@code name} with one line. The line is safely on disk when
      * this method returns.
-     *
-     * @param attributes the attributes of the new file, such as its permissions
      */
-    public static void write(Path folder, String name, String line, FileAttribute<?>... attributes)
-            throws IOException {
-        replaceDurably(
-                folder.resolve(name),
-                next -> {
-                    // Deletes a temporary file that a crash has left behind, because it may have
-                    // the wrong permissions.
-                    Files.deleteIfExists(next);
-                    Files.writeString(Files.createFile(next, attributes), line + "\n");
-                });
-    }
-
-    /** Works like {@link #write}, but only the user of this process can read the file. */
-    public static void writeSecret(Path folder, String name, String secret) throws IOException {
-        write(folder, name, secret, FileUtils.ownerOnly(folder));
+    public static void write(Path folder, String name, String line) throws IOException {
+        replaceDurably(folder.resolve(name), next -> Files.writeString(next, line + "\n"));
     }
 }

@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,19 +31,6 @@ public final class FileUtils {
                 FileChannel.open(fileOrFolder, Platform.IS_WINDOWS ? WRITE : READ)) {
             channel.force(true);
         }
-    }
-
-    /**
-     * Returns the attributes that make a new file in this folder readable only by its owner. The
-     * array is empty on Windows.
-     */
-    public static FileAttribute<?>[] ownerOnly(Path folder) {
-        return folder.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
     }
 
     /** Deletes a file, or a folder with its contents, if it exists. */

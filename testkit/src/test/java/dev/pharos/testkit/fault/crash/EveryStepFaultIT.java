@@ -3,6 +3,7 @@ package dev.pharos.testkit.fault.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.pharos.core.access.AccessView;
 import dev.pharos.server.backup.BackupRestorer;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.storage.RestorePolicy;
@@ -101,6 +102,7 @@ final class EveryStepFaultIT {
             BackupRestorer.restoreTo(
                     data,
                     backup.resolveSibling(RecordedProcess.FIRST),
+                    AccessView.EMPTY,
                     false,
                     true,
                     RestorePolicy.STOP);
@@ -169,6 +171,7 @@ final class EveryStepFaultIT {
                 BackupRestorer.restoreTo(
                         data,
                         backup.resolveSibling(RecordedProcess.FIRST),
+                        AccessView.EMPTY,
                         true,
                         true,
                         RestorePolicy.STOP);

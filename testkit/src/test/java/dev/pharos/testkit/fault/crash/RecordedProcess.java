@@ -3,6 +3,7 @@ package dev.pharos.testkit.fault.crash;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
+import dev.pharos.core.access.AccessView;
 import dev.pharos.server.backup.BackupRestorer;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.storage.RestorePolicy;
@@ -52,7 +53,12 @@ final class RecordedProcess {
         Files.copy(backup, backup.resolveSibling(FIRST));
         try (DataFolder now = DataFolder.open(folder)) {
             BackupRestorer.restoreTo(
-                    now, backup.resolveSibling(FIRST), true, false, RestorePolicy.STOP);
+                    now,
+                    backup.resolveSibling(FIRST),
+                    AccessView.EMPTY,
+                    true,
+                    false,
+                    RestorePolicy.STOP);
         }
         report(RESTORED);
         try (DurableNodeRun now = new DurableNodeRun(folder)) {

@@ -104,7 +104,7 @@ public final class EncryptionCli {
                 throw new PhrasedException(
                         new Phrase("the folder of {file} does not exist").with("file", file));
             }
-            AtomicFile.writeSecret(
+            AtomicFile.write(
                     whole.resolveSibling(""), String.valueOf(whole.getFileName()), text.strip());
         }
     }

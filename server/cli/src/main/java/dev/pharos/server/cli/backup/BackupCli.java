@@ -6,6 +6,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.StartOptions;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.files.OwnerOnly;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
@@ -82,8 +83,7 @@ public final class BackupCli implements Callable<Integer> {
         }
         Path part = file.resolveSibling(file.getFileName() + ".part");
         Files.deleteIfExists(part);
-        // Only the owner may read the backup, because it contains the key that signs login tokens.
-        Files.createFile(part, FileUtils.ownerOnly(folder));
+        OwnerOnly.createFile(part);
         try {
             boolean isOfMember = write(part);
             BackupSummary backupSummary = BackupSummary.of(part);

@@ -30,7 +30,6 @@ record BackupSummary(
         NodeSnapshotSource.Counts counts,
         List<HistoryRow> unreadable,
         List<Safeguard> safeguards,
-        boolean hasApiTokens,
         AccessView accounts,
         List<Link> linksWithLogin) {
     /**
@@ -51,7 +50,6 @@ record BackupSummary(
                     NodeSnapshotSource.countContents(folder),
                     NodeSnapshotSource.unreadable(folder),
                     NodeSnapshotSource.safeguards(folder),
-                    NodeSnapshotSource.hasApiTokens(folder),
                     NodeSnapshotSource.accounts(folder),
                     NodeSnapshotSource.linksWithLogin(folder));
         } finally {

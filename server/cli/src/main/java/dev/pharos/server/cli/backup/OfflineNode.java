@@ -12,6 +12,7 @@ import dev.pharos.server.cluster.raft.OfflineLogCopy;
 import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.files.OwnerOnly;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.PushMeter;
@@ -89,6 +90,7 @@ public final class OfflineNode implements AutoCloseable {
             if (isCopy) {
                 FileUtils.delete(copy); // A killed command may have left its copy behind.
                 closing.push(() -> FileUtils.delete(copy));
+                OwnerOnly.createFolder(copy);
                 OfflineLogCopy.write(own, log, id);
             }
             RaftSettings raft = ComponentSettings.standard().raft(log, id);

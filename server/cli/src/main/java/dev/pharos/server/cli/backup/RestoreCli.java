@@ -14,6 +14,7 @@ import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import dev.pharos.server.storage.RestorePolicy;
 import dev.pharos.server.text.ShellWords;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -84,7 +85,15 @@ public final class RestoreCli implements Callable<Integer> {
                                             .orElse(backupSummary.accounts()))
                             : Optional.empty();
             boolean isLoss = previous.isLost(state, backupSummary);
-            Optional<Path> aside = BackupRestorer.restoreTo(folder, file, force, isLoss, policy);
+            AccessView before = state.map(StateSnapshot::access).orElse(AccessView.EMPTY);
+            var accounts = new AccountChanges(before, backupSummary.accounts());
+            // A database keeps its accounts if the backup has none.
+            boolean keepsUsers =
+                    policy == RestorePolicy.KEEP
+                            || (backupSummary.accounts().users().isEmpty()
+                                    && Files.exists(folder.configCopy()));
+            Optional<Path> aside =
+                    BackupRestorer.restoreTo(folder, file, before, force, isLoss, policy);
             if (dropped.isPresent()) {
                 new CommonAccountsFile(DataFolder.commonAccounts(folder.path()))
                         .dropped()
@@ -136,13 +145,10 @@ public final class RestoreCli implements Callable<Integer> {
                                         + " database, run this command again before you start the"
                                         + " node"));
             }
-            if (backupSummary.hasApiTokens()) {
-                format.note(
-                        new Phrase(
-                                "the API tokens of the backup were restored, even if you have"
-                                        + " revoked them since. Check them with pharos token list"
-                                        + " after the start"));
+            if (state.isPresent() && !keepsUsers) {
+                accounts.ofUsers().forEach(format::note);
             }
+            accounts.ofTokens().forEach(format::note);
             for (Link link : backupSummary.linksWithLogin()) {
                 format.note(
                         new Phrase(

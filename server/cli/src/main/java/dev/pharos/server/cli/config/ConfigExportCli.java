@@ -7,6 +7,7 @@ import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.NotFoundException;
 import dev.pharos.server.cli.options.NodeCommand;
+import dev.pharos.server.files.OwnerOnly;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.zip.ZipFile;
 import picocli.CommandLine.Command;
@@ -87,8 +89,8 @@ final class ConfigExportCli implements Callable<Integer> {
             throw new NotFoundException(
                     new Phrase("nothing was exported: no configuration was found"));
         }
-        // Only the owner can read a temporary file, and a broken download leaves no half zip file.
-        Path part = Files.createTempFile(folder, "export", ".part");
+        // A broken download must not leave half a zip file.
+        Path part = OwnerOnly.createFile(folder.resolve("export-" + UUID.randomUUID() + ".part"));
         try {
             String query = Forms.encode(Forms.with(search, "exportV2", true));
             node.download("GET", StoredConfigs.CONFIGS + "?" + query, part);

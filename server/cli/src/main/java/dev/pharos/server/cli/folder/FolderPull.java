@@ -2,13 +2,13 @@ package dev.pharos.server.cli.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.files.AtomicFile;
+import dev.pharos.server.files.OwnerOnly;
 import dev.pharos.server.files.Platform;
 import dev.pharos.server.text.TextEncoding;
 import java.io.IOException;
@@ -68,7 +68,7 @@ public record FolderPull(
         SortedMap<ConfigKey, Path> written = new TreeMap<>(missing);
         written.putAll(different);
         try {
-            Files.createDirectories(folder.root());
+            OwnerOnly.createFolder(folder.root());
             if (removesStale) {
                 for (Path file : stale.values()) {
                     Files.delete(file);
@@ -140,15 +140,15 @@ public record FolderPull(
 
     /**
      * Replaces a file by writing a temporary file and renaming it. Readers never see a half-written
-     * file. A symbolic link is replaced, not followed.
+     * file. A symbolic link is replaced, not followed. Only the owner can read a new file, and an
+     * existing file keeps its mode.
      */
     private static void replace(Path file, String text) throws IOException {
         AtomicFile.replace(
                 file,
                 file.resolveSibling(".pharos.tmp"),
                 next -> {
-                    Files.deleteIfExists(next);
-                    Files.writeString(next, text, CREATE_NEW);
+                    Files.writeString(next, text, NOFOLLOW_LINKS);
                     if (!Platform.IS_WINDOWS && Files.isRegularFile(file, NOFOLLOW_LINKS)) {
                         Files.setPosixFilePermissions(next, Files.getPosixFilePermissions(file));
                     }

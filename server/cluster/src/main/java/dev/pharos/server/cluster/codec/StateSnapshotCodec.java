@@ -46,7 +46,7 @@ public final class StateSnapshotCodec {
     private static final int ROW = 7;
     private static final int SETTING = 8;
     // AccessCodec uses the kinds 9 to 12.
-    private static final int LEVEL = 13;
+    static final int LEVEL = 13;
     private static final int RECEIPT = 14;
     // A service with a short-lived override. Other services keep the kind that 0.5.0 reads.
     private static final int MARKED_SERVICE = 31;

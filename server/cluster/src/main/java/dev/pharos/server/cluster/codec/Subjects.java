@@ -91,6 +91,11 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
                 .isPresent();
     }
 
+    /** Returns whether a snapshot part contains the feature level. */
+    public static boolean isLevel(ByteBuffer part) {
+        return kind(part) == StateSnapshotCodec.LEVEL;
+    }
+
     /** Returns whether a snapshot part contains a hold. */
     public static boolean isHold(ByteBuffer part) {
         return kind(part) == HoldCodec.HOLD;

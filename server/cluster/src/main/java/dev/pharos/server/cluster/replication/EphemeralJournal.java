@@ -1,7 +1,6 @@
 package dev.pharos.server.cluster.replication;
 
 import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.replication.Delta;
@@ -10,6 +9,7 @@ import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.StringPool;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.files.OwnerOnly;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -115,7 +115,7 @@ final class EphemeralJournal implements AutoCloseable {
     private FileChannel open() throws IOException {
         FileChannel file = open;
         if (file == null) {
-            file = FileChannel.open(file(++number), CREATE_NEW, APPEND);
+            file = FileChannel.open(OwnerOnly.createFile(file(++number)), APPEND);
             open = file;
             bytes = 0;
             write(file, ByteBuffer.allocate(HEAD_BYTES).putLong(MAGIC).putInt(VERSION).flip());

@@ -8,6 +8,7 @@ import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.transfer.ConfigArchive;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.files.OwnerOnly;
 import dev.pharos.server.text.ShellWords;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -57,7 +58,7 @@ record SetAsideFolder(Path path) {
      * folder.
      */
     Path add(List<ConfigView> views, Instant now) throws IOException {
-        Files.createDirectories(path);
+        OwnerOnly.createFolder(path);
         deleteOlderThan(now.minus(KEPT));
         Path folder = Files.createDirectory(path.resolve(TIME.format(now)));
         try {

@@ -14,6 +14,7 @@ import dev.pharos.server.service.review.ChangePlanner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class SetAsideFolderTest {
@@ -120,5 +123,14 @@ final class SetAsideFolderTest {
                         stamp,
                         stamp);
         return List.of(new ConfigView(key, Optional.of(config), List.of(), 1));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void keepsOtherUsersOut() throws IOException {
+        Path setAside = path.resolve("set-aside");
+        var _ = new SetAsideFolder(setAside).add(views("dev"), NOW);
+        assertThat(Files.getPosixFilePermissions(setAside))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
 }

@@ -126,12 +126,7 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subj
         return find(folder, part -> part.of(ReviewState.SUBJECT).safeguards());
     }
 
-    /** Returns whether the snapshot in a folder contains API tokens. */
-    public static boolean hasApiTokens(Path folder) throws IOException {
-        return !find(folder, part -> part.access().tokens().values()).isEmpty();
-    }
-
-    /** Returns the users and the permissions of the snapshot in a folder. */
+    /** Returns the users, the permissions and the API tokens of the snapshot in a folder. */
     public static AccessView accounts(Path folder) throws IOException {
         AccessView all = AccessView.EMPTY;
         for (AccessView part : find(folder, one -> List.of(one.access()))) {
@@ -140,6 +135,9 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subj
             }
             for (var permission : part.permissions().values()) {
                 all = all.with(permission);
+            }
+            for (var token : part.tokens().values()) {
+                all = all.with(token);
             }
         }
         return all;

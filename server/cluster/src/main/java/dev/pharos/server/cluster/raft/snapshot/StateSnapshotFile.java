@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.raft.snapshot;
 
 import dev.pharos.core.access.AccessState;
 import dev.pharos.core.access.AccessView;
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.StateSnapshotCodec;
@@ -69,30 +70,42 @@ public record StateSnapshotFile(Path file, Subjects subjects) {
         var accounts = new StateSnapshotCodec.SnapshotBuilder(subjects);
         read(
                 part -> {
-                    if (Subjects.isAccess(part) && !isLeftOut.test(part)) {
+                    if (isRewritten(part) && !isLeftOut.test(part)) {
                         accounts.add(part);
                     }
                 });
         StateSnapshot old = accounts.snapshot();
+        AccessView access = change.apply(old.access());
+        // The level keeps out nodes that cannot read the logouts.
+        int level = access.logouts().isEmpty() ? 0 : FeatureLevel.LOGOUTS.number();
         var changed =
                 new StateSnapshot(
                         old.configs(),
                         old.services(),
-                        Map.of(AccessState.SUBJECT, change.apply(old.access())),
-                        old.level());
+                        Map.of(AccessState.SUBJECT, access),
+                        Math.max(old.level(), level));
         new ChecksummedFile(to, KIND)
                 .write(
                         parts -> {
-                            read(part -> copy(part, isLeftOut.or(Subjects::isAccess), parts));
+                            read(
+                                    part ->
+                                            copy(
+                                                    part,
+                                                    isLeftOut.or(StateSnapshotFile::isRewritten),
+                                                    parts));
                             StateSnapshotCodec.write(
                                     changed,
                                     subjects,
                                     part ->
                                             copy(
                                                     ByteBuffer.wrap(part),
-                                                    one -> !Subjects.isAccess(one),
+                                                    one -> !isRewritten(one),
                                                     parts));
                         });
+    }
+
+    private static boolean isRewritten(ByteBuffer part) {
+        return Subjects.isAccess(part) || Subjects.isLevel(part);
     }
 
     private static void copy(
