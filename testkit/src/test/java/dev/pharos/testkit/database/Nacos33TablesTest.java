@@ -8,6 +8,7 @@ import dev.pharos.core.config.Author;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.storage.StorageSettings;
@@ -16,6 +17,7 @@ import dev.pharos.testkit.remedy.RunsRemedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -41,7 +43,7 @@ final class Nacos33TablesTest {
             namesWhatIsNotServed(server);
             StorageSettings settings = StorageNode.settings(server, DatabaseServer.USER);
             assertThatThrownBy(() -> StorageNode.start(settings).close())
-                    .hasMessageContainingAll("rows-left-over", "DELETE FROM config_info WHERE");
+                    .hasMessageContainingAll("rows-left-over", "UPDATE config_info SET");
 
             String[] chosen = {"--set", "nacos.core.auth.enabled=false"};
             List<String> statements = statements(check(server, chosen).text());
@@ -54,13 +56,19 @@ final class Nacos33TablesTest {
                 assertThat(node.text("edited")).isEqualTo("new");
                 assertThat(node.view("edited").orElseThrow().grays()).isEmpty();
                 assertThat(node.view("live").orElseThrow().grays()).hasSize(1);
-                node.publish("twin", "again");
-                assertThat(node.view("twin").orElseThrow().formal().orElseThrow().metadata().desc())
+                node.publish("deleted", "again");
+                assertThat(
+                                node.view("deleted")
+                                        .orElseThrow()
+                                        .formal()
+                                        .orElseThrow()
+                                        .metadata()
+                                        .desc())
                         .isEmpty();
                 reportsADeletionBesidePharos(server, node);
             }
             try (StorageNode node = StorageNode.start(settings)) {
-                assertThat(node.text("twin")).isEqualTo("again");
+                assertThat(node.text("deleted")).isEqualTo("again");
             }
             Cli.Result later = check(server);
             assertThat(later.status()).as("only the first start is refused").isZero();
@@ -68,6 +76,58 @@ final class Nacos33TablesTest {
 
             keepsAConfigurationWithTheAuthorOfATwin(server, settings);
         }
+    }
+
+    /** Projects copy rows from a running Nacos 3 into their dumps, with the author of a twin. */
+    @ParameterizedTest
+    @MethodSource(DatabaseKind.OF_THIS_RUN)
+    void servesATwinUnlessSomethingShowsADeletion(DatabaseKind kind) throws Exception {
+        try (DatabaseServer server = kind.start(folder.resolve("db"))) {
+            StorageSettings settings = StorageNode.settings(server, DatabaseServer.USER);
+            for (String tenantOfOthers : List.of("", "public")) {
+                NacosDatabase.create(server);
+                insert(server, "other", tenantOfOthers, "ann", "old");
+                for (String name : List.of("changed", "removed", "reloaded", "deleted")) {
+                    insert(server, name, "", TWIN, "old");
+                }
+                insertGray(server, "other", "", TWIN, "beta");
+                insertDeletion(server, "reloaded", "");
+                insertDeletion(server, "deleted", "public");
+                assertThat(check(server).text())
+                        .containsPattern("without its original in config_info +1 +public/g/deleted")
+                        .doesNotContain("DELETE");
+                try (StorageNode node = StorageNode.start(settings)) {
+                    changesTwins(server, node);
+                }
+                try (StorageNode node = StorageNode.start(settings)) {
+                    assertThat(node.text("changed")).isEqualTo("new");
+                    assertThat(node.text("reloaded")).isEqualTo("old");
+                    assertThat(node.view("removed")).isEmpty();
+                    assertThat(node.view("deleted")).as("after the purge").isEmpty();
+                }
+            }
+        }
+    }
+
+    private static void changesTwins(DatabaseServer server, StorageNode node) throws Exception {
+        assertThat(node.text("changed")).isEqualTo("old");
+        assertThat(node.view("other").orElseThrow().grays()).hasSize(1);
+        assertThat(node.view("deleted")).isEmpty();
+        String md5 = ConfigContent.of("old", "", "").md5();
+        assertThat(node.run(StorageNode.publicationIf("changed", "new", md5)))
+                .isInstanceOf(ConfigOutcome.Done.class);
+        node.run(new ConfigCommand.Remove(StorageNode.key("removed"), new Author("ann", ""), 1));
+        assertThat(node.view("removed")).isEmpty();
+
+        node.run(new ConfigCommand.PurgeHistory(0, 100, Duration.ofDays(1).toMillis()));
+        await().until(
+                        () -> server.rows("nacos", "SELECT data_id FROM his_config_info"),
+                        rows -> !rows.contains(List.of("reloaded")));
+        assertThat(
+                        server.rows(
+                                "nacos",
+                                "SELECT content FROM his_config_info WHERE data_id = 'removed'"))
+                .containsExactly(List.of("old"));
     }
 
     /** Writes what remains after Nacos 3.3 has deleted, edited and stopped things. */
@@ -96,6 +156,8 @@ final class Nacos33TablesTest {
         insert(server, "edited", "public", "ann", "new");
         insert(server, "live", "", "ann", "old");
         insert(server, "live", "public", TWIN, "old");
+        insert(server, "deleted", "", TWIN, "old");
+        insertDeletion(server, "deleted", "public");
         insertGray(server, "edited", "", TWIN, "beta");
         insertGray(server, "of-nacos-2", "", "ann", "beta");
         insertGray(server, "live", "public", "ann", "beta");
@@ -112,6 +174,17 @@ final class Nacos33TablesTest {
                 VALUES ('%s', 'g', '%s', '%s', '%s', 'described', '', NOW(), NOW())
                 """
                         .formatted(dataId, tenant, user, content));
+    }
+
+    private static void insertDeletion(DatabaseServer server, String dataId, String tenant) {
+        server.run(
+                "nacos",
+                """
+                INSERT INTO his_config_info (id, data_id, group_id, tenant_id, content, op_type,
+                    encrypted_data_key, gmt_modified)
+                VALUES (0, '%s', 'g', '%s', 'old', 'D', '', '2020-01-01 00:00:00')
+                """
+                        .formatted(dataId, tenant));
     }
 
     private static void insertGray(
@@ -137,7 +210,7 @@ final class Nacos33TablesTest {
     }
 
     private static List<String> statements(String text) {
-        return Pattern.compile("DELETE FROM [^)]*\\)")
+        return Pattern.compile("UPDATE \\w+ SET .*? IN \\([^)]*\\)")
                 .matcher(text)
                 .results()
                 .map(MatchResult::group)
@@ -149,7 +222,7 @@ final class Nacos33TablesTest {
         assertThat(found.status()).as(found.text()).isEqualTo(1);
         assertThat(found.text())
                 .containsPattern("TABLES OF +Nacos 3.3")
-                .containsPattern("without its original in config_info +1 +public/g/twin")
+                .containsPattern("without its original in config_info +2 +public/g/deleted")
                 .containsPattern("without its original in config_info_gray +1 +public/g/edited")
                 .containsPattern("unknown rule +1 +public/g/live")
                 .containsPattern("agent in ai_resource +2 +planner")
@@ -166,11 +239,9 @@ final class Nacos33TablesTest {
                 """
                 DELETE FROM config_info_gray WHERE tenant_id = '';
                 DELETE FROM config_info
-                WHERE data_id IN ('live', 'edited') AND tenant_id = 'public';
-                INSERT INTO his_config_info (id, data_id, group_id, tenant_id, content, op_type,
-                    encrypted_data_key, gmt_modified)
-                VALUES (0, 'live', 'g', 'public', 'old', 'D', '', NOW())
+                WHERE data_id IN ('live', 'edited') AND tenant_id = 'public'
                 """);
+        insertDeletion(server, "live", "public");
         await().untilAsserted(
                         () ->
                                 assertThat(node.findings().now())
@@ -184,8 +255,12 @@ final class Nacos33TablesTest {
         node.findings()
                 .now()
                 .forEach(one -> statements(one.remedy()).forEach(sql -> server.run("nacos", sql)));
-        assertThat(server.rows("nacos", "SELECT data_id FROM config_info WHERE tenant_id = ''"))
-                .containsExactlyInAnyOrder(List.of("twin"), List.of("by-sql"));
+        String unnamed = "SELECT data_id FROM config_info WHERE tenant_id = '' AND group_id ";
+        assertThat(server.rows("nacos", unnamed + "= 'g'"))
+                .containsExactlyInAnyOrder(List.of("deleted"), List.of("by-sql"));
+        assertThat(server.rows("nacos", unnamed + "= ''").toString())
+                .as("no advice deletes a content")
+                .contains(":g:of-nacos-2", ":g:twin", ":g:live", ":g:edited");
         await().untilAsserted(
                         () ->
                                 assertThat(node.findings().now())

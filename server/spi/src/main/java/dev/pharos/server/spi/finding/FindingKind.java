@@ -824,10 +824,12 @@ public enum FindingKind {
             "the table {place} has rows that Nacos 3.3 does not read, so they may belong to"
                     + " deleted configurations or stopped gray releases.\n"
                     + "Pharos serves such a row unless its src_user is nacos_namespace_migrate",
-            "check the rows, and delete them with SQL: DELETE FROM {place} WHERE id IN"
-                    + " ({ids}).\n"
-                    + "To keep a configuration, set the tenant_id of its row to 'public' instead."
-                    + " To keep a gray release, start it again after you have deleted its row"),
+            "check the rows, and set the tenant_id to 'public' for each configuration that you"
+                    + " still need.\n"
+                    + "Then set the rows that are still reported aside, which keeps their contents:"
+                    + " UPDATE {place} SET data_id = CONCAT(id, ':', group_id, ':', data_id),"
+                    + " group_id = '' WHERE id IN ({ids}). To keep a gray release, start"
+                    + " it again afterwards"),
     DERBY_UNREAD(
             BROKEN,
             MACHINE,

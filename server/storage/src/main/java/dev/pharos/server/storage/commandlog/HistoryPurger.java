@@ -7,7 +7,9 @@ import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import dev.pharos.server.storage.tables.HistoryTable;
+import dev.pharos.server.storage.tables.Nacos33Tables;
 import java.sql.SQLException;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,8 +30,10 @@ final class HistoryPurger implements AutoCloseable {
     void purge(PurgeHistory command) {
         long ageMillis = command.atMillis() - command.beforeMillis();
         try (Session session = connector.open()) {
-            HistoryTable history = new HistoryTable(TableColumns.read(session));
-            repeat(session, _ -> history.purge(session, ageMillis));
+            TableColumns columns = TableColumns.read(session);
+            HistoryTable history = new HistoryTable(columns);
+            Set<Long> kept = new Nacos33Tables(session, columns).deletions();
+            repeat(session, _ -> history.purge(session, ageMillis, kept));
             repeat(session, ChangeLog::purge);
         } catch (SQLException e) {
             LOG.warn("could not delete old history from the database: {}", SqlErrors.message(e));

@@ -40,9 +40,6 @@ public final class FormalTable {
     /** Limits the configurations in one query, so that the database answers it quickly. */
     private static final int LOCKED_AT_ONCE = 500;
 
-    private static final String SERVED =
-            " WHERE group_id <> '' AND NOT " + PublicTenant.MIRROR_OF_PUBLIC;
-
     /**
      * Ranks the rows of one configuration. The node serves the highest row.
      *
@@ -64,14 +61,15 @@ public final class FormalTable {
      * A row of {@code config_info}.
      *
      * @param tenant the namespace, exactly as it is stored in the column {@code tenant_id}
+     * @param isServable false for a mirror row that no client may get
      */
-    record Stored(String tenant, Configuration config) {
+    record Stored(String tenant, Configuration config, boolean isServable) {
         boolean isMirror() {
             return config.modified().author().user().equals(PublicTenant.MIRROR_USER);
         }
 
-        boolean isServable() {
-            return !PublicTenant.isMirrorOfPublic(tenant, config.modified().author().user());
+        Stored servable() {
+            return new Stored(tenant, config, true);
         }
     }
 
@@ -103,14 +101,34 @@ public final class FormalTable {
     }
 
     /**
-     * Passes all rows to the consumer. Rows without a group are skipped, because they do not belong
-     * to any configuration. Mirror rows with an empty tenant are skipped too.
+     * Passes all servable rows to the consumer. Rows without a group are skipped, because they do
+     * not belong to any configuration.
      */
     void all(Session session, Consumer<Stored> consumer) throws SQLException {
         Map<Long, List<String>> labels = labels(session);
         session.each(
-                select + columns.readable(NAME) + SERVED,
-                row -> consumer.accept(read(row, labels)));
+                select + columns.readable(NAME) + whereServable(session),
+                row -> consumer.accept(read(row, labels).servable()));
+    }
+
+    private String whereServable(Session session) throws SQLException {
+        StringJoiner servable = new StringJoiner(", ", " OR id IN (", ")").setEmptyValue("");
+        servedMirrors(session).forEach(id -> servable.add(id.toString()));
+        return " WHERE group_id <> '' AND (NOT " + PublicTenant.MIRROR_OF_PUBLIC + servable + ")";
+    }
+
+    private Set<Long> servedMirrors(Session session) throws SQLException {
+        return new Nacos33Tables(session, columns).servedMirrors(NAME);
+    }
+
+    /** Marks the mirror rows that are served, among the rows that {@link #lock} has found. */
+    void admitMirrors(Session session, Map<ConfigKey, List<Stored>> found) throws SQLException {
+        if (found.values().stream().anyMatch(rows -> rows.stream().noneMatch(Stored::isServable))) {
+            Set<Long> served = servedMirrors(session);
+            for (List<Stored> rows : found.values()) {
+                rows.replaceAll(row -> served.contains(row.config().id()) ? row.servable() : row);
+            }
+        }
     }
 
     /**
@@ -128,12 +146,12 @@ public final class FormalTable {
                 // MD5() function.
                 (computesMd5 ? ", content" : ", md5")
                         + (hasLength ? ", OCTET_LENGTH(content)" : ", -1");
-        String query = select("''", more) + columns.readable(NAME) + SERVED;
+        String query = select("''", more) + columns.readable(NAME) + whereServable(session);
         Session.RowConsumer summarize =
                 row ->
                         consumer.accept(
                                 new Summary(
-                                        read(row, labels),
+                                        read(row, labels).servable(),
                                         computesMd5
                                                 ? ConfigContent.of(row.text(17), "", "").md5()
                                                 : row.text(17),
@@ -233,7 +251,8 @@ public final class FormalTable {
                                 row.optional(11),
                                 row.optional(12)),
                         new AuditStamp(author, zone.millis(row, 15)),
-                        new AuditStamp(author, zone.millis(row, 16))));
+                        new AuditStamp(author, zone.millis(row, 16))),
+                !PublicTenant.isMirrorOfPublic(row.text(4), author.user()));
     }
 
     /**

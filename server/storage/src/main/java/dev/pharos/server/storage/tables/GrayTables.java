@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads and writes gray releases.
@@ -73,6 +74,7 @@ record GrayTables(TableColumns columns, PublicTenant tenants, IndexHints hints) 
                             case BETA -> "beta_ips";
                             default -> "tag_id";
                         };
+                Set<Long> mirrors = new Nacos33Tables(session, columns).servedMirrors(table);
                 session.each(
                         "SELECT id, data_id, group_id, tenant_id, content, "
                                 + columns.dataKey(table)
@@ -86,13 +88,23 @@ record GrayTables(TableColumns columns, PublicTenant tenants, IndexHints hints) 
                                 + where
                                 + ORDER
                                 + end,
-                        row -> add(found, table, row),
+                        row -> {
+                            if (isServable(row, mirrors)) {
+                                add(found, table, row);
+                            }
+                        },
                         values);
             }
         }
         Map<ConfigKey, List<GrayRelease>> all = new HashMap<>();
         found.forEach((key, releases) -> all.put(key, List.copyOf(releases.values())));
         return all;
+    }
+
+    private static boolean isServable(ResultRow row, Set<Long> servedMirrors) throws SQLException {
+        return !row.text(3).isEmpty()
+                && (!PublicTenant.isMirrorOfPublic(row.text(4), row.text(8))
+                        || servedMirrors.contains(row.number(1)));
     }
 
     private void add(Map<ConfigKey, Map<String, GrayRelease>> found, String table, ResultRow row)
@@ -104,7 +116,7 @@ record GrayTables(TableColumns columns, PublicTenant tenants, IndexHints hints) 
                     case BETA -> Optional.of(new GrayRelease.AddressRule(text));
                     default -> Optional.of(new GrayRelease.TagRule(text));
                 };
-        if (rule.isEmpty() || PublicTenant.isMirrorOfPublic(row.text(4), row.text(8))) {
+        if (rule.isEmpty()) {
             return;
         }
         Author author = new Author(row.text(8), row.text(9));

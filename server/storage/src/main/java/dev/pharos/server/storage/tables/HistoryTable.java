@@ -20,6 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -262,10 +264,14 @@ public record HistoryTable(TableColumns columns) {
     /**
      * Deletes a limited number of rows that are older than {@code ageMillis} by the database's
      * clock. Returns whether more old rows may remain.
+     *
+     * @param kept the numbers of the rows that must stay, however old they are
      */
-    public boolean purge(Session session, long ageMillis) throws SQLException {
+    public boolean purge(Session session, long ageMillis, Set<Long> kept) throws SQLException {
         long now = session.number("SELECT " + session.dialect().nowSeconds()) * 1000;
-        String old = "gmt_modified < " + columns.urlZone().place();
+        StringJoiner unkept = new StringJoiner(", ", " AND nid NOT IN (", ")").setEmptyValue("");
+        kept.forEach(number -> unkept.add(number.toString()));
+        String old = "gmt_modified < " + columns.urlZone().place() + unkept;
         String delete = session.dialect().deleteSome(NAME, "nid", old, DELETED_AT_ONCE);
         int count = session.update(delete, columns.urlZone().value(now - ageMillis));
         return count == DELETED_AT_ONCE;

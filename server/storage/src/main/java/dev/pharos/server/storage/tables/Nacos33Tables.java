@@ -7,10 +7,12 @@ import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -21,9 +23,16 @@ import java.util.function.Function;
  * thing. Pharos and older versions of Nacos write the same kind of rows, so a node cannot simply
  * skip them.
  *
+ * <p>A left-over mirror row is not always a leftover of a deletion, because projects copy such rows
+ * into their dumps. {@link #servedMirrors} decides which of them a node serves.
+ *
  * @param isOpenByDefault whether logins are off because {@code nacos.core.auth.enabled} is not set
  */
 public record Nacos33Tables(Session session, TableColumns columns, boolean isOpenByDefault) {
+    public Nacos33Tables(Session session, TableColumns columns) {
+        this(session, columns, false);
+    }
+
     /** The tables that Nacos 3.3 has added. */
     private static final List<String> ADDED =
             List.of("ai_resource_task", "ai_resource_search_document", "ai_resource_search_chunk");
@@ -37,6 +46,11 @@ public record Nacos33Tables(Session session, TableColumns columns, boolean isOpe
      * @param grayName the SQL for the name of the gray release in the row {@code c}
      */
     private record Table(String name, String grayName) {
+        /** Returns the SQL for the name of the gray release in the row {@code d}. */
+        String otherGrayName() {
+            return grayName.replace("c.", "d.");
+        }
+
         /** Returns the table in which Nacos 3.3 keeps the same things. */
         String successor() {
             return name.equals(FormalTable.NAME) ? name : GrayTables.GRAY;
@@ -79,31 +93,86 @@ public record Nacos33Tables(Session session, TableColumns columns, boolean isOpe
     public List<Finding> obstacles() throws SQLException {
         return sign().isEmpty() || OwnTables.exist(session, columns)
                 ? List.of()
-                : find(_ -> "NOT " + PublicTenant.MIRROR_OF_PUBLIC);
+                : find(table -> "NOT (" + deletedMirror(table) + ")");
     }
 
     /**
      * Returns the problems to report while nodes use this database. Pharos may have written rows
-     * with an empty tenant by now, so a row counts only if it is a mirror row, or if its history
-     * ends with a deletion.
+     * with an empty tenant by now, so a row counts only if it is a mirror row that is not served,
+     * or if its history ends with a deletion.
      */
     public List<Finding> findings() throws SQLException {
         return find(
                 table ->
                         sign().isPresent()
                                 ? PublicTenant.MIRROR_OF_PUBLIC + " OR " + deleted(table)
-                                : PublicTenant.MIRROR_OF_PUBLIC);
+                                : deletedMirror(table));
     }
 
-    /** Returns the SQL condition that the history of the row {@code c} ends with a deletion. */
+    /**
+     * Returns the ids of the mirror rows that a node serves, because they are the only copy and
+     * nothing shows a deletion. A history that ends with a deletion shows one. So do the tables of
+     * Nacos 3.3: older versions delete a mirror row with its original, and restore a missing
+     * original when they start.
+     */
+    Set<Long> servedMirrors(String name) throws SQLException {
+        Table table =
+                TABLES.stream().filter(one -> one.name().equals(name)).findAny().orElseThrow();
+        if (sign().isPresent() || !hasLoneMirrors(table)) {
+            return Set.of();
+        }
+        String sql = "SELECT c.id FROM %s AND NOT %s".formatted(loneMirrors(table), deleted(table));
+        return Set.copyOf(session.query(sql, row -> row.number(1)));
+    }
+
+    /**
+     * Returns the history rows that show the deletion of a mirror row's original. Without them, the
+     * mirror row would be served again.
+     */
+    public Set<Long> deletions() throws SQLException {
+        Set<Long> all = new HashSet<>();
+        for (Table table : TABLES) {
+            if (columns.has(table.name()) && hasLoneMirrors(table)) {
+                session.eachSmall(
+                        "SELECT (SELECT MAX(h.nid) %s) FROM %s AND %s"
+                                .formatted(history(table, "h"), loneMirrors(table), deleted(table)),
+                        row -> all.add(row.number(1)));
+            }
+        }
+        return all;
+    }
+
+    /** Spares the search of the history in nearly all databases. */
+    private boolean hasLoneMirrors(Table table) throws SQLException {
+        return session.hasRows("SELECT 1 FROM " + loneMirrors(table) + " LIMIT 1");
+    }
+
+    /** Returns the SQL for the mirror rows whose table lacks the original, to follow FROM. */
+    private static String loneMirrors(Table table) {
+        String original =
+                "%s AND d.tenant_id = 'public' AND %s = %s"
+                        .formatted(sameKey("d"), table.otherGrayName(), table.grayName());
+        return "%1$s c WHERE %2$s AND NOT EXISTS (SELECT 1 FROM %1$s d WHERE %3$s)"
+                .formatted(table.name(), PublicTenant.MIRROR_OF_PUBLIC, original);
+    }
+
+    private String deletedMirror(Table table) {
+        return PublicTenant.MIRROR_OF_PUBLIC + " AND " + deleted(table);
+    }
+
+    /**
+     * Returns the SQL condition that the history of the row {@code c} ends with a deletion by Nacos
+     * 3. A deletion under the empty tenant leaves no row behind, so the row was added later.
+     */
     private String deleted(Table table) {
-        return "EXISTS (%s AND h.op_type = 'D' AND NOT EXISTS (%s AND l.nid > h.nid))"
-                .formatted(history(table, "h"), history(table, "l"));
+        String later = "SELECT 1 " + history(table, "l") + " AND l.nid > h.nid";
+        return "EXISTS (SELECT 1 %s AND h.op_type = 'D' AND h.tenant_id <> '' AND NOT EXISTS (%s))"
+                .formatted(history(table, "h"), later);
     }
 
     private String history(Table table, String row) {
         String gray = columns.has("his_config_info", "gray_name") ? row + ".gray_name" : "''";
-        return "SELECT 1 FROM his_config_info %s WHERE %s AND %s = %s AND COALESCE(%s, '') = %s"
+        return "FROM his_config_info %s WHERE %s AND %s = %s AND COALESCE(%s, '') = %s"
                 .formatted(row, sameKey(row), tenant(row), tenant("c"), gray, table.grayName());
     }
 
@@ -128,11 +197,13 @@ public record Nacos33Tables(Session session, TableColumns columns, boolean isOpe
         return all;
     }
 
-    /** Returns the SQL for the left-over mirror rows of each table, to follow FROM. */
-    Map<String, String> leftOverMirrors() {
+    /** Returns the SQL for the left-over mirror rows that are not served, to follow FROM. */
+    Map<String, String> unservedMirrors() {
         Map<String, String> all = new LinkedHashMap<>();
         for (Table table : present()) {
-            all.put(table.name(), leftOver(table) + " AND " + PublicTenant.MIRROR_OF_PUBLIC);
+            String unserved =
+                    sign().isPresent() ? PublicTenant.MIRROR_OF_PUBLIC : deletedMirror(table);
+            all.put(table.name(), leftOver(table) + " AND " + unserved);
         }
         return all;
     }
@@ -143,6 +214,7 @@ public record Nacos33Tables(Session session, TableColumns columns, boolean isOpe
     private List<Table> present() {
         return TABLES.stream()
                 .filter(table -> columns.has(table.name()) && columns.has(table.successor()))
+                .filter(_ -> columns.has("his_config_info"))
                 .filter(table -> sign().isPresent() || table.name().equals(table.successor()))
                 .toList();
     }

@@ -50,14 +50,14 @@ final class OddRowSearch {
                         ARE_PUBLIC);
             }
         }
-        for (Map.Entry<String, String> mirrors : newest.leftOverMirrors().entrySet()) {
+        for (Map.Entry<String, String> mirrors : newest.unservedMirrors().entrySet()) {
             count(
                     new Phrase("twin without its original in {table}")
                             .with("table", mirrors.getKey()),
                     mirrors.getValue(),
                     new Phrase(
-                            "these rows are kept but not served, because their originals were"
-                                    + " deleted"));
+                            "these rows are kept but not served, because their originals seem to"
+                                    + " have been deleted"));
         }
         if (columns.has(GrayTables.GRAY)) {
             findUnknownRules();

@@ -8,7 +8,8 @@ import java.util.List;
  *
  * <p>Nacos 2.5 and older write an empty string. Nacos 3 writes {@code public}, and adds a mirror
  * row with an empty string for older servers on the same database. Nacos 3.3 neither updates nor
- * deletes that row, so a mirror row with an empty string is never served.
+ * deletes that row, so a mirror row with an empty string is served only if {@link
+ * Nacos33Tables#servedMirrors} names it.
  *
  * @param isMirrored whether the database has rows from Nacos 3, so that both rows must be written
  */
@@ -34,14 +35,14 @@ public record PublicTenant(boolean isMirrored) {
         return isMirrored ? List.of(NAMED, "") : List.of("");
     }
 
-    /** Returns whether a row is only the copy of a row with the tenant {@code public}. */
+    /** Returns whether a row is marked as the copy of a row with the tenant {@code public}. */
     static boolean isMirrorOfPublic(String tenant, String user) {
         return tenant.isEmpty() && user.equals(MIRROR_USER);
     }
 
     /**
      * Returns the {@code src_user} of the row that is written for this tenant. Only a mirror row
-     * gets the author that marks it, because any other row would no longer be served.
+     * gets the author that marks it, because any other row could be taken for a leftover.
      */
     String author(String tenant, String user) {
         if (isMirrored && tenant.isEmpty()) {

@@ -107,7 +107,8 @@ public final class Tables {
                 row ->
                         chosen.merge(
                                 row.config().key(),
-                                new FormalTable.Stored(row.tenant(), pool.apply(row.config())),
+                                new FormalTable.Stored(
+                                        row.tenant(), pool.apply(row.config()), true),
                                 BinaryOperator.maxBy(FormalTable.PREFERENCE)));
         Map<ConfigKey, List<GrayRelease>> grays = gray.all(session);
         List<ConfigView> views = new ArrayList<>();
@@ -199,6 +200,7 @@ public final class Tables {
             queries.addAll(formal.lock(session.forUpdate(), keys, rows));
         }
         ChangeLog.Head head = ChangeLog.lock(session, queries);
+        formal.admitMirrors(session, rows);
         if (!areSequencesChecked) {
             Sequences.advance(session);
             areSequencesChecked = true;
