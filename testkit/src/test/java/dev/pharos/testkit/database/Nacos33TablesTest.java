@@ -10,6 +10,7 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.model.Fault;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.testkit.cluster.Cli;
@@ -70,12 +71,74 @@ final class Nacos33TablesTest {
             try (StorageNode node = StorageNode.start(settings)) {
                 assertThat(node.text("deleted")).isEqualTo("again");
             }
-            Cli.Result later = check(server);
-            assertThat(later.status()).as("only the first start is refused").isZero();
-            assertThat(later.text()).contains("warns that", "logins-undecided");
+            assertThat(check(server, chosen).status()).as("only a first start is refused").isZero();
 
             keepsAConfigurationWithTheAuthorOfATwin(server, settings);
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource(DatabaseKind.OF_THIS_RUN)
+    void servesNothingUntilLoginsAreDecided(DatabaseKind kind) throws Exception {
+        try (DatabaseServer server = kind.start(folder.resolve("db"))) {
+            NacosDatabase.create(server);
+            StorageSettings decided = StorageNode.settings(server, DatabaseServer.USER);
+            StorageSettings undecided = withoutDecision(decided);
+            String line = "nacos.core.auth.enabled=true";
+            MemoryCopy copy = new MemoryCopy();
+            try (StorageNode node = StorageNode.start(undecided, copy)) {
+                node.publish("own", "of the schema of Pharos");
+
+                // A dump of Nacos 3.3 arrives while the node runs.
+                server.run("nacos", "CREATE TABLE ai_resource_task (id int)");
+                insert(server, "secret", "public", "ann", "password");
+                awaitClosed(node);
+                assertThat(node.configs().configs()).hasSize(1);
+            }
+
+            assertThatThrownBy(() -> StorageNode.start(undecided, copy).close())
+                    .as("a node that has used these tables")
+                    .hasMessageContainingAll("logins-undecided", line);
+            assertThatThrownBy(() -> StorageNode.start(undecided).close())
+                    .as("a new node, after another node has used these tables")
+                    .hasMessageContaining(line);
+            Cli.Result checked = check(server);
+            assertThat(checked.status()).isEqualTo(1);
+            assertThat(checked.text()).contains("stops, because", line);
+
+            server.kill();
+            try (StorageNode node = StorageNode.start(undecided, copy)) {
+                server.restart();
+                awaitClosed(node);
+            }
+            try (StorageNode node = StorageNode.start(decided, copy)) {
+                assertThat(node.text("secret")).isEqualTo("password");
+            }
+        }
+    }
+
+    private static void awaitClosed(StorageNode node) {
+        await().untilAsserted(
+                        () ->
+                                assertThat(
+                                                node.log()
+                                                        .whyUnreadable()
+                                                        .map(Fault::message)
+                                                        .orElse(""))
+                                        .contains("nacos.core.auth.enabled=true"));
+        assertThat(node.findings().now()).anyMatch(one -> one.name().equals("logins-undecided"));
+    }
+
+    private static StorageSettings withoutDecision(StorageSettings other) {
+        return new StorageSettings(
+                other.databases(),
+                other.pool(),
+                other.writeTimeout(),
+                other.waitingMax(),
+                other.waitingBytesMax(),
+                other.poll(),
+                other.catchUpTime(),
+                true);
     }
 
     /** Projects copy rows from a running Nacos 3 into their dumps, with the author of a twin. */
@@ -228,7 +291,7 @@ final class Nacos33TablesTest {
                 .containsPattern("agent in ai_resource +2 +planner")
                 .containsPattern("skill in ai_resource +1 +pdf")
                 .doesNotContain("maps")
-                .containsPattern("stops, because .*to true .* to false");
+                .containsPattern("stops, because .*nacos.core.auth.enabled=true");
     }
 
     /** A row with a normal author stays served, because only the history speaks against it. */

@@ -513,6 +513,18 @@ public enum FindingKind {
                     + " without a login.\n"
                     + "In a container, use the variable NACOS_AUTH_ENABLE. Set the same value on"
                     + " all nodes, and restart them"),
+    TABLES_AWAIT_LOGINS(
+            "logins-undecided",
+            NO_WRITES,
+            OBSERVER,
+            "the database has the tables of Nacos 3.3 and nacos.core.auth.enabled is not set, so"
+                    + " this node serves no configurations.\n"
+                    + "Nacos 3.3 requires a login in that case. Pharos has recognized it by the"
+                    + " table {place}",
+            "add the line nacos.core.auth.enabled=true to the settings, and start the node"
+                    + " again.\n"
+                    + "If your clients have no login, set it to false instead. Use the same value"
+                    + " on all nodes. In a container, use the variable NACOS_AUTH_ENABLE"),
     DEFAULT_PASSWORD(
             BROKEN,
             CLUSTER,

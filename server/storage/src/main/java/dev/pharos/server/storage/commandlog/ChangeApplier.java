@@ -52,6 +52,7 @@ public final class ChangeApplier {
     private final ChangeLog changes;
     private final LostChangesReport lostChanges;
     private final ReloadGuard guard;
+    private final LoginGuard logins;
     private final NodeRuntime runtime;
 
     /** Fails if the connection leads to a server whose older data must not be loaded. */
@@ -88,12 +89,14 @@ public final class ChangeApplier {
             DatabaseStore.Dependencies dependencies,
             ChangeLog changes,
             ReloadGuard guard,
+            LoginGuard logins,
             Connector.Admission beforeGoingBack) {
         this.beforeGoingBack = beforeGoingBack;
         this.runtime = runtime;
         this.dependencies = dependencies;
         this.changes = changes;
         this.guard = guard;
+        this.logins = logins;
         this.lostChanges = new LostChangesReport(runtime, dependencies.findings());
     }
 
@@ -311,7 +314,9 @@ public final class ChangeApplier {
         ChangeLog.repair(session);
         ChangeLog.Position end = ChangeLog.end(session);
         DatabaseIdentity identity = DatabaseIdentity.read(session);
-        Tables now = Tables.open(session, TableColumns.read(session));
+        TableColumns columns = TableColumns.read(session);
+        logins.admit(session, columns);
+        Tables now = Tables.open(session, columns);
         ConfigState.Snapshot served = served();
         ConfigState.Snapshot state;
         try {

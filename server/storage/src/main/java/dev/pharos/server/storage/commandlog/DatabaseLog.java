@@ -54,11 +54,11 @@ public final class DatabaseLog implements DatabaseStore {
 
     final ChangeLog changes;
     private final ReloadGuard guard;
+    private final LoginGuard logins;
     private final ChangeApplier applier;
     private final DatabaseRecovery recovery;
     private final DatabaseWorker worker;
     private final ExternalChangeScanner scanner;
-    final boolean isOpenByDefault;
     private final HistoryPurger purger;
     private final LocalCopyWriter copy;
 
@@ -74,16 +74,18 @@ public final class DatabaseLog implements DatabaseStore {
         this.guard =
                 new ReloadGuard(
                         dependencies.copy(), dependencies.findings(), dependencies.replica());
+        this.logins = new LoginGuard(settings.isOpenByDefault(), dependencies.findings());
         this.applier =
                 new ChangeApplier(
                         runtime,
                         dependencies,
                         changes,
                         guard,
+                        logins,
                         session -> choice().requireChosen(session));
         this.worker =
                 new DatabaseWorker(
-                        runtime, settings, dependencies, writable, changes, guard, applier);
+                        runtime, settings, dependencies, writable, changes, guard, logins, applier);
         this.recovery =
                 new TableRecovery(
                         choice(),
@@ -92,7 +94,6 @@ public final class DatabaseLog implements DatabaseStore {
                         guard,
                         this,
                         new SafeguardTable(writable, this::refusal));
-        this.isOpenByDefault = settings.isOpenByDefault();
         this.scanner = new ExternalChangeScanner(this, dependencies);
         this.purger = new HistoryPurger(writable);
         this.copy =
@@ -115,6 +116,7 @@ public final class DatabaseLog implements DatabaseStore {
     @Override
     public void awaitState() throws IOException {
         worker.awaitFirstAttempt();
+        logins.requireOpen();
         applier.serveCopy();
         scanner.start();
     }
@@ -171,7 +173,7 @@ public final class DatabaseLog implements DatabaseStore {
 
     @Override
     public Optional<Fault> whyUnreadable() {
-        return applier.hasState() ? Optional.empty() : refusal();
+        return applier.hasState() && !logins.isClosed() ? Optional.empty() : refusal();
     }
 
     @Override

@@ -97,6 +97,7 @@ final class DatabaseWorker {
 
     private final ClusterStoreCheck storeCheck;
     private final TableCheck tables;
+    private final LoginGuard logins;
     private final NewConnectionCheck newConnections;
     private final DatabaseFreshness freshness;
     private final WaitRule rule;
@@ -140,6 +141,7 @@ final class DatabaseWorker {
             Connector writable,
             ChangeLog changes,
             ReloadGuard guard,
+            LoginGuard logins,
             ChangeApplier applier) {
         this.runtime = runtime;
         this.dependencies = dependencies;
@@ -152,7 +154,8 @@ final class DatabaseWorker {
         this.status = new DatabaseStatus(runtime, rule);
         this.queue = new SubmissionQueue(settings.waitingMax(), settings.waitingBytesMax());
         this.storeCheck = new ClusterStoreCheck(runtime, dependencies.cluster(), guard);
-        this.tables = new TableCheck(applier, guard, settings.isOpenByDefault());
+        this.tables = new TableCheck(applier, guard);
+        this.logins = logins;
         this.choice =
                 new ServerChoice(
                         runtime,
@@ -422,6 +425,7 @@ final class DatabaseWorker {
         openedNanos = runtime.nanos();
         newConnections.connected(session);
         TableColumns columns = TableColumns.read(session);
+        logins.admit(session, columns);
         if (columns.lack().isEmpty()) {
             storeCheck.require(session, columns, applier::served);
         }

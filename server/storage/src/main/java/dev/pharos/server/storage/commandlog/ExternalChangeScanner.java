@@ -183,8 +183,7 @@ final class ExternalChangeScanner implements AutoCloseable {
             hasComparedContent = true;
             contentNanos = log.runtime.nanos();
         }
-        if (depth == TableComparison.Depth.CONTENT
-                || ofNacos33.stream().anyMatch(one -> one.kind() == FindingKind.ROWS_LEFT_OVER)) {
+        if (depth == TableComparison.Depth.CONTENT || !ofNacos33.isEmpty()) {
             reportOfNacos33(now);
         }
         checkHistory(now, depth);
@@ -227,8 +226,7 @@ final class ExternalChangeScanner implements AutoCloseable {
     }
 
     private void reportOfNacos33(Session now) throws SQLException {
-        List<Findings.Finding> found =
-                new Nacos33Tables(now, TableColumns.read(now), log.isOpenByDefault).findings();
+        List<Findings.Finding> found = new Nacos33Tables(now, TableColumns.read(now)).findings();
         now.rollback();
         ofNacos33.stream()
                 .filter(old -> !found.contains(old))

@@ -23,7 +23,7 @@ import java.util.Optional;
  * <p>At later starts, the node creates no tables and waits for the missing ones. Somebody may be
  * loading a dump, and creating a table would make that load fail.
  */
-record TableCheck(ChangeApplier applier, ReloadGuard guard, boolean isOpenByDefault) {
+record TableCheck(ChangeApplier applier, ReloadGuard guard) {
     void require(Session session, TableColumns columns, String place)
             throws SQLException, IOException {
         Optional<Phrase> lack = columns.lack();
@@ -34,8 +34,7 @@ record TableCheck(ChangeApplier applier, ReloadGuard guard, boolean isOpenByDefa
                                 .with("place", place)
                                 .with("lack", lack.get()));
             }
-            List<Finding> obstacles =
-                    new Nacos33Tables(session, columns, isOpenByDefault).obstacles();
+            List<Finding> obstacles = new Nacos33Tables(session, columns).obstacles();
             if (!obstacles.isEmpty()) {
                 throw FindingException.atFirstStart(obstacles.getFirst());
             }

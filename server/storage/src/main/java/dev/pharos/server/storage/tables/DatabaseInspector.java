@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Examines the tables that a node would use, and changes nothing. */
-public record DatabaseInspector(Session session, TableColumns columns, Nacos33Tables newest) {
+public record DatabaseInspector(Session session, TableColumns columns, Nacos33Tables newest, boolean isOpenByDefault) {
     private static final String CONFIGS = "config_info";
 
     /**
@@ -62,9 +62,8 @@ public record DatabaseInspector(Session session, TableColumns columns, Nacos33Ta
                 session.set(SessionOption.WAIT_FOR_TABLES);
                 session.set(SessionOption.READ_ONLY);
                 TableColumns columns = TableColumns.read(session);
-                Nacos33Tables newest =
-                        new Nacos33Tables(session, columns, settings.isOpenByDefault());
-                return new DatabaseInspector(session, columns, newest).report(connector.place());
+                Nacos33Tables newest = new Nacos33Tables(session, columns);
+                return new DatabaseInspector(session, columns, newest, settings.isOpenByDefault()).report(connector.place());
             } catch (SQLException e) {
                 places.put(e, connector.place());
                 connector.use((connector.index() + 1) % connector.size());
@@ -191,7 +190,9 @@ public record DatabaseInspector(Session session, TableColumns columns, Nacos33Ta
         }
         List<Phrase> obstacles = new ArrayList<>();
         Phrase stop = new Phrase("stops, because {problem}");
-        for (Finding one : newest.obstacles()) {
+        List<Finding> problems = new ArrayList<>(newest.obstacles());
+        newest.undecidedLogins(isOpenByDefault).ifPresent(problems::addFirst);
+        for (Finding one : problems) {
             obstacles.add(stop.with("problem", new FindingException(one).phrase()));
         }
         if (!OwnTables.exist(session, columns)
@@ -216,7 +217,7 @@ public record DatabaseInspector(Session session, TableColumns columns, Nacos33Ta
         for (Finding one : newest.findings()) {
             steps.add(warning.with("problem", new FindingException(one).phrase()));
         }
-        if (newest.isOpenByDefault() && newest.sign().isEmpty()) {
+        if (isOpenByDefault) {
             steps.add(
                     new Phrase(
                             "serves clients without a login. If your Nacos requires logins, set"

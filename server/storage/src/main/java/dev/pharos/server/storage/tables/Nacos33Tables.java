@@ -25,14 +25,8 @@ import java.util.function.Function;
  *
  * <p>A left-over mirror row is not always a leftover of a deletion, because projects copy such rows
  * into their dumps. {@link #servedMirrors} decides which of them a node serves.
- *
- * @param isOpenByDefault whether logins are off because {@code nacos.core.auth.enabled} is not set
  */
-public record Nacos33Tables(Session session, TableColumns columns, boolean isOpenByDefault) {
-    public Nacos33Tables(Session session, TableColumns columns) {
-        this(session, columns, false);
-    }
-
+public record Nacos33Tables(Session session, TableColumns columns) {
     /** The tables that Nacos 3.3 has added. */
     private static final List<String> ADDED =
             List.of("ai_resource_task", "ai_resource_search_document", "ai_resource_search_chunk");
@@ -84,6 +78,17 @@ public record Nacos33Tables(Session session, TableColumns columns, boolean isOpe
     /** Returns a table that shows that the database was prepared for Nacos 3.3. */
     Optional<String> sign() {
         return ADDED.stream().filter(columns::has).findFirst();
+    }
+
+    /**
+     * Returns why a node must not serve these tables: Nacos 3.3 would require logins with the same
+     * settings, but the node would not.
+     *
+     * @param isOpenByDefault whether logins are off because {@code nacos.core.auth.enabled} is not
+     *     set
+     */
+    public Optional<Finding> undecidedLogins(boolean isOpenByDefault) {
+        return sign().filter(_ -> isOpenByDefault).map(FindingKind.TABLES_AWAIT_LOGINS::at);
     }
 
     /**
@@ -178,9 +183,6 @@ public record Nacos33Tables(Session session, TableColumns columns, boolean isOpe
 
     private List<Finding> find(Function<Table, String> condition) throws SQLException {
         List<Finding> all = new ArrayList<>();
-        sign().filter(_ -> isOpenByDefault)
-                .map(FindingKind.LOGINS_UNDECIDED::at)
-                .ifPresent(all::add);
         for (Table table : present()) {
             List<String> ids =
                     session.query(
