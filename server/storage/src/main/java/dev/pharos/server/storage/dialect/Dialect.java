@@ -508,7 +508,9 @@ public enum Dialect {
 
     /** Returns a condition that compares a column with a parameter, case-sensitively. */
     public String equalsExactly(String column) {
-        return this == MYSQL ? "CAST(" + column + " AS BINARY) = ?" : column + "::text = ?";
+        return this == MYSQL
+                ? "CAST(CONVERT(" + column + " USING utf8mb4) AS BINARY) = ?"
+                : column + "::text COLLATE \"C\" = ?";
     }
 
     /** Returns the keyword VALUES, with any clause that is needed to insert explicit ids. */

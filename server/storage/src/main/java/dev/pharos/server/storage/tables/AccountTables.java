@@ -34,15 +34,35 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads and writes Nacos' tables of users, roles and permissions.
+ *
+ * <p>The collation of a table may treat different names as equal, such as {@code ann} and {@code
+ * Ann}. A row belongs only to the user or role with exactly its name. A second spelling of a name
+ * is never written, because a Nacos on the same tables would merge the rights of both names.
  *
  * @param isHeld supplies whether the node currently refuses to use the database
  */
 public record AccountTables(
         Connector connector, AccountLock lock, CommonAccounts file, BooleanSupplier isHeld)
         implements NacosAccounts {
+    /** The tables with the column {@code username}. */
+    private static final List<String> OF_USERS = List.of("users", "roles");
+
+    /** The tables with the column {@code role}. */
+    private static final List<String> OF_ROLES = List.of("roles", "permissions");
+
+    /** Thrown if the tables cannot tell a name from another name. */
+    private static final class NameClashException extends SQLException {
+        private static final long serialVersionUID = 1;
+
+        NameClashException(String reason) {
+            super(reason);
+        }
+    }
 
     @Override
     public AccessView common() throws IOException {
@@ -101,17 +121,12 @@ public record AccountTables(
     private final class OpenTables implements Exchange {
         private final Session session;
 
-        /**
-         * The WHERE clause for the rows of one user. Bind the user name twice. The second
-         * comparison is case-sensitive, because {@code =} ignores case in some tables.
-         */
-        private final String ofUser;
+        private boolean hasPermissions;
 
         /** The term of the primary, as {@link #read} has found it. */
         private long term;
 
         private OpenTables(Session session) {
-            this.ofUser = " WHERE username = ? AND " + session.dialect().equalsExactly("username");
             this.session = session;
         }
 
@@ -123,7 +138,7 @@ public record AccountTables(
                 if (!columns.has("users") || !columns.has("roles")) {
                     return Optional.empty();
                 }
-                boolean hasPermissions = columns.has("permissions");
+                hasPermissions = columns.has("permissions");
                 term = OwnTables.exist(session, columns) ? PrimaryRows.read(session).term() : 0;
                 long syncedTerm = file.term();
                 return Optional.of(
@@ -143,6 +158,8 @@ public record AccountTables(
                 session.requireWritable();
                 session.withSavepoint(() -> apply(change));
                 return Optional.empty();
+            } catch (NameClashException e) {
+                return Optional.of(SqlErrors.message(e));
             } catch (SQLException e) {
                 if (SqlErrors.isOfRow(e) || SqlErrors.DENIED.match(e)) {
                     return Optional.of(SqlErrors.message(e));
@@ -156,32 +173,62 @@ public record AccountTables(
                 case CreateUser(var name, var hash, var _, var _) -> setPassword(name, hash);
                 case ChangePassword(var name, var hash, var _, var _) -> setPassword(name, hash);
                 case RemoveUser(var name, var _, var _) ->
-                        session.update("DELETE FROM users" + ofUser, name, name);
-                case GrantRole(var role, var user, var _, var _) ->
-                        session.update(
-                                "INSERT INTO roles (username, role) VALUES (?, ?)", user, role);
+                        session.update("DELETE FROM users" + where("username"), name);
+                case GrantRole(var role, var user, var _, var _) -> {
+                    session.update("INSERT INTO roles (username, role) VALUES (?, ?)", user, role);
+                    requireOneSpelling(OF_USERS, "username", user);
+                    requireOneSpelling(OF_ROLES, "role", role);
+                }
                 case RevokeRole(var role, var user, var _, var _) ->
                         session.update(
-                                "DELETE FROM roles" + ofUser + " AND role = ?",
-                                user.orElseThrow(),
+                                "DELETE FROM roles" + where("username", "role"),
                                 user.orElseThrow(),
                                 role);
-                case GrantPermission(var permission, var _, var _) ->
-                        session.update(
-                                "INSERT INTO permissions (role, resource, action) VALUES (?, ?,"
-                                        + " ?)",
-                                permission.role(),
-                                permission.resource(),
-                                permission.action());
+                case GrantPermission(var permission, var _, var _) -> {
+                    session.update(
+                            "INSERT INTO permissions (role, resource, action) VALUES (?, ?, ?)",
+                            permission.role(),
+                            permission.resource(),
+                            permission.action());
+                    requireOneSpelling(OF_ROLES, "role", permission.role());
+                }
                 case RevokePermission(var permission, var _, var _) -> revoke(permission);
                 default -> throw new IllegalArgumentException(change.change());
+            }
+        }
+
+        /** Returns a WHERE clause that compares each column exactly with one parameter. */
+        private String where(String... columns) {
+            return Stream.of(columns)
+                    .map(session.dialect()::equalsExactly)
+                    .collect(Collectors.joining(" AND ", " WHERE ", ""));
+        }
+
+        /**
+         * Fails if the database finds another name when it searches for this name. Call it after
+         * the insert, which rejects the characters that the column cannot be compared with.
+         */
+        private void requireOneSpelling(List<String> tables, String column, String name)
+                throws SQLException {
+            for (String table : tables) {
+                if (table.equals("permissions") && !hasPermissions) {
+                    continue;
+                }
+                String sql = "SELECT %1$s FROM %2$s WHERE %1$s = ?".formatted(column, table);
+                for (String found : session.query(sql, row -> row.text(1), name)) {
+                    if (!found.equals(name)) {
+                        throw new NameClashException(
+                                "the table %s cannot tell \"%s\" from \"%s\""
+                                        .formatted(table, name, found));
+                    }
+                }
             }
         }
 
         private void revoke(Permission permission) throws SQLException {
             for (Permission one : permission.spellings()) {
                 session.update(
-                        "DELETE FROM permissions WHERE role = ? AND resource = ? AND action = ?",
+                        "DELETE FROM permissions" + where("role", "resource", "action"),
                         one.role(),
                         one.resource(),
                         one.action());
@@ -189,14 +236,15 @@ public record AccountTables(
         }
 
         private void setPassword(String name, String hash) throws SQLException {
-            int found = session.update("UPDATE users SET password = ?" + ofUser, hash, name, name);
-            if (found == 0) {
+            if (session.update("UPDATE users SET password = ?" + where("username"), hash, name)
+                    == 0) {
                 session.update(
                         "INSERT INTO users (username, password, enabled) VALUES (?, ?, "
                                 + session.dialect().yes()
                                 + ")",
                         name,
                         hash);
+                requireOneSpelling(OF_USERS, "username", name);
             }
         }
 
@@ -218,32 +266,40 @@ public record AccountTables(
         }
     }
 
-    /**
-     * Reads the users with their roles. The join runs in SQL and not in Java, because the collation
-     * of the database decides which user names are equal.
-     */
-    private static List<User> users(Session session) throws SQLException {
+    /** Reads the users with their roles. A join in SQL would ignore case in some tables. */
+    static List<User> users(Session session) throws SQLException {
         Map<String, String> hashes = new TreeMap<>();
+        // Some tables allow duplicate users. All nodes must choose the same hash.
+        session.eachSmall(
+                "SELECT username, password FROM users",
+                row ->
+                        hashes.merge(
+                                row.text(1), row.text(2), BinaryOperator.maxBy(String::compareTo)));
         Map<String, Set<String>> roles = new TreeMap<>();
-        session.each(
-                "SELECT u.username, u.password, r.role FROM users u LEFT JOIN roles r ON r.username"
-                        + " = u.username",
+        session.eachSmall(
+                "SELECT username, role FROM roles",
                 row -> {
-                    // Some tables allow duplicate users. All nodes must choose the same hash.
-                    hashes.merge(row.text(1), row.text(2), BinaryOperator.maxBy(String::compareTo));
                     Set<String> its = roles.computeIfAbsent(row.text(1), _ -> new TreeSet<>());
-                    row.optional(3).ifPresent(its::add);
+                    row.optional(2).ifPresent(its::add);
                 });
         List<User> users = new ArrayList<>();
-        roles.forEach(
-                (name, its) ->
-                        users.add(new User(name, hashes.getOrDefault(name, ""), List.copyOf(its))));
+        hashes.forEach(
+                (name, hash) ->
+                        users.add(
+                                new User(
+                                        name,
+                                        hash,
+                                        List.copyOf(roles.getOrDefault(name, Set.of())))));
         return users;
     }
 
     private static List<Permission> permissions(Session session) throws SQLException {
-        return session.query(
-                "SELECT DISTINCT role, resource, action FROM permissions",
-                row -> new Permission(row.text(1), row.text(2), row.text(3)));
+        return session
+                .query(
+                        "SELECT role, resource, action FROM permissions",
+                        row -> new Permission(row.text(1), row.text(2), row.text(3)))
+                .stream()
+                .distinct()
+                .toList();
     }
 }

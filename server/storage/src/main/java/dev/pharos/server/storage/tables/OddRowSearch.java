@@ -10,8 +10,11 @@ import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.Dialect;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Finds unusual rows for {@code migrate check}, and says how a node treats them. Changes nothing.
@@ -68,6 +71,8 @@ final class OddRowSearch {
         if (columns.has("users")) {
             findDuplicateUsers();
         }
+        findOtherSpellings("roles", "username", "users");
+        findOtherSpellings("permissions", "role", "roles");
         UnreadableRows.find(session, columns).forEach(rows -> found.add(describe(rows)));
         UnreadableRows.in(UnreadableRows.HISTORY, session, columns)
                 .ifPresent(rows -> found.add(describe(rows)));
@@ -220,15 +225,46 @@ final class OddRowSearch {
     }
 
     private void findDuplicateUsers() throws SQLException {
-        String sql =
-                "SELECT username FROM users GROUP BY username HAVING COUNT(DISTINCT password) > 1"
-                        + " ORDER BY username";
+        Map<String, Set<String>> hashes = new TreeMap<>();
+        session.eachSmall(
+                "SELECT username, password FROM users",
+                row -> hashes.computeIfAbsent(row.text(1), _ -> new HashSet<>()).add(row.text(2)));
+        hashes.values().removeIf(its -> its.size() == 1);
         report(
                 new Phrase("duplicate users"),
-                session.query(sql, row -> row.text(1)),
+                List.copyOf(hashes.keySet()),
                 new Phrase(
                         "only one of the passwords works; set a new password, which goes into all"
                                 + " rows"));
+    }
+
+    /** Finds the rows that belong to a user or a role only by the collation of the database. */
+    private void findOtherSpellings(String table, String column, String owners)
+            throws SQLException {
+        if (!columns.has(table) || !columns.has(owners)) {
+            return;
+        }
+        String ofOwners = "SELECT %s FROM %s".formatted(column, owners);
+        Set<String> exact = Set.copyOf(session.query(ofOwners, row -> row.text(1)));
+        List<String> names = new ArrayList<>();
+        for (String name :
+                session.query("SELECT %s FROM %s".formatted(column, table), row -> row.text(1))) {
+            if (!exact.contains(name)
+                    && session.find(
+                                    ofOwners + " WHERE " + column + " = ?",
+                                    row -> row.text(1),
+                                    name)
+                            .isPresent()) {
+                names.add(name);
+            }
+        }
+        report(
+                new Phrase("name with another spelling in {table}").with("table", table),
+                names.stream().sorted().toList(),
+                new Phrase(
+                                "these rows grant nothing, because Pharos compares names exactly."
+                                        + " Spell each name as in the table {owners}")
+                        .with("owners", owners));
     }
 
     private void findExpressions() throws SQLException {
