@@ -3,6 +3,7 @@ package dev.pharos.testkit.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.database.NacosDatabase;
@@ -76,6 +77,53 @@ final class DatabaseCheckTest {
                             + "\ndb.num=1\nnacos.member.list=127.0.0.1:20848\n");
             assertThat(Cli.run(check).text()).containsPattern("config_info +8");
         }
+    }
+
+    @Test
+    void announcesWhoWillBeRefused() throws IOException {
+        try (MariaDb server = MariaDb.start(folder.resolve("db"))) {
+            NacosDatabase.create(server);
+            PasswordHasher hasher = new PasswordHasher(4);
+            server.run(
+                    "nacos",
+                    """
+                    INSERT INTO users VALUES ('nacos', '%1$s', 1), ('reader', '%1$s', 1),
+                        ('LDAP_cy', '%1$s', 1), ('ann', '%2$s', 1), ('(operator)', '%2$s', 1),
+                        ('plain', 'secret', 1);
+                    INSERT INTO roles VALUES ('nacos', 'ROLE_ADMIN'), ('ann', 'ROLE_ADMIN'),
+                        ('LDAP_cy', 'ROLE_ADMIN')
+                    """
+                            .formatted(hasher.hash("nacos"), hasher.hash("of ann")));
+
+            String standard = check(server, "nacos.core.auth.server.identity.key=");
+            assertThat(standard.lines().filter(line -> line.contains("unable to log in")))
+                    .satisfiesExactly(
+                            line -> assertThat(line).contains("(operator)", "user name"),
+                            line -> assertThat(line).contains("user nacos", "default password"),
+                            line -> assertThat(line).contains("plain", "bcrypt"));
+            assertThat(standard)
+                    .contains("pharos token create", "nacos.core.auth.admin.enabled=false")
+                    .contains("pharos.auth.trusted-networks", "pharos.http.origins")
+                    .doesNotContain("server identity");
+            assertThat(check(server, "nacos.core.auth.admin.enabled=false"))
+                    .doesNotContain("searching");
+            assertThat(
+                            check(
+                                    server,
+                                    """
+                                    nacos.core.auth.enabled=true
+                                    nacos.core.auth.server.identity.key=serverIdentity
+                                    nacos.core.auth.server.identity.value=security
+                                    """))
+                    .contains("all requests", "pharos.auth.server-identity=true")
+                    .doesNotContain("admin.enabled");
+        }
+    }
+
+    private String check(MariaDb server, String lines) throws IOException {
+        Path conf = folder.resolve("application.properties");
+        Files.writeString(conf, NacosDatabase.properties(server) + "\n" + lines);
+        return Cli.run("migrate", "check", "--conf", conf.toString()).text();
     }
 
     /** Runs a command while the history answers later than the URL's socketTimeout allows. */

@@ -1,5 +1,6 @@
 package dev.pharos.server.storage;
 
+import dev.pharos.core.access.User;
 import dev.pharos.core.model.Phrase;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Map;
  * @param schema the range of Nacos versions that use the same table layout as this database
  * @param counts the number of rows in each table
  * @param oddRows the kinds of unusual rows that were found, which Nacos itself would not write
+ * @param users the users in the tables, with their roles
  * @param obstacles the reasons why a node would stop, or would refuse all changes
  * @param steps the actions that a node will perform on the tables if there are no obstacles
  */
@@ -21,6 +23,7 @@ public record DatabaseReport(
         Phrase schema,
         Map<String, Long> counts,
         List<OddRows> oddRows,
+        List<User> users,
         List<Phrase> obstacles,
         List<Phrase> steps) {
     /** Returns what happens when a node starts with this database. */

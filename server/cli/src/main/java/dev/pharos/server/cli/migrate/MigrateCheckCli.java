@@ -8,10 +8,14 @@ import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.service.account.RefusedAccounts;
+import dev.pharos.server.service.account.RefusedAccounts.Refused;
+import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.storage.DatabaseReport;
 import dev.pharos.server.storage.factory.Databases;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,9 +39,18 @@ final class MigrateCheckCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, SettingException {
-        DatabaseReport report = Databases.inspect(StartCheck.database(options.withDatabase()));
-        format.result(json -> write(json, report));
+        LoadedSettings loaded = options.withDatabase();
+        DatabaseReport report = Databases.inspect(StartCheck.database(loaded));
+        List<Phrase> notes = AccessNotes.of(loaded);
+        List<Refused> accounts = RefusedAccounts.among(report.users());
+        format.result(
+                json -> {
+                    write(json, report);
+                    json.texts("refusedWithoutLogin", Words.english(notes))
+                            .objects("refusedAccounts", accounts, MigrateCheckCli::writeAccount);
+                });
         print(report);
+        printRefusals(notes, accounts);
         return report.obstacles().isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
@@ -64,6 +77,26 @@ final class MigrateCheckCli implements Callable<Integer> {
                     new Phrase("when a node starts with this database, it {step}")
                             .with("step", step));
         }
+    }
+
+    private void printRefusals(List<Phrase> notes, List<Refused> accounts) {
+        format.line("");
+        for (Phrase note : notes) {
+            format.line(new Phrase("refused without a login: {requests}").with("requests", note));
+        }
+        if (!accounts.isEmpty()) {
+            format.line("");
+        }
+        for (Refused account : accounts) {
+            format.line(
+                    new Phrase("the user {user} will be unable to log in: {reason}")
+                            .with("user", account.user())
+                            .with("reason", account.reason()));
+        }
+    }
+
+    private static void writeAccount(JsonWriter json, Refused account) {
+        json.text("user", account.user()).text("reason", account.reason().english());
     }
 
     private static void write(JsonWriter json, DatabaseReport report) {

@@ -295,9 +295,8 @@ public final class AccountSync {
         List<User> open = new ArrayList<>();
         for (User user : found) {
             Optional<String> hash = view.users().get(user.name()).map(User::passwordHash);
-            boolean isOfDirectory =
-                    DirectoryAccounts.owns(user.name()) && AccountService.isName(user.name());
-            if (isOfDirectory || hash.equals(Optional.of(user.passwordHash()))) {
+            if (RefusedAccounts.isOfDirectory(user)
+                    || hash.equals(Optional.of(user.passwordHash()))) {
                 continue;
             }
             if (!isValid(user)) {
@@ -321,7 +320,7 @@ public final class AccountSync {
     }
 
     private boolean isValid(User user) {
-        boolean isValid = AccountService.isName(user.name()) && User.isHash(user.passwordHash());
+        boolean isValid = RefusedAccounts.whyInvalid(user).isEmpty();
         if (!isValid) {
             logOnce(
                     "the user \""

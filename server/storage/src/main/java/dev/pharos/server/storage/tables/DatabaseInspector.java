@@ -25,7 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Examines the tables that a node would use, and changes nothing. */
-public record DatabaseInspector(Session session, TableColumns columns, Nacos33Tables newest, boolean isOpenByDefault) {
+public record DatabaseInspector(
+        Session session, TableColumns columns, Nacos33Tables newest, boolean isOpenByDefault) {
     private static final String CONFIGS = "config_info";
 
     /**
@@ -63,7 +64,8 @@ public record DatabaseInspector(Session session, TableColumns columns, Nacos33Ta
                 session.set(SessionOption.READ_ONLY);
                 TableColumns columns = TableColumns.read(session);
                 Nacos33Tables newest = new Nacos33Tables(session, columns);
-                return new DatabaseInspector(session, columns, newest, settings.isOpenByDefault()).report(connector.place());
+                return new DatabaseInspector(session, columns, newest, settings.isOpenByDefault())
+                        .report(connector.place());
             } catch (SQLException e) {
                 places.put(e, connector.place());
                 connector.use((connector.index() + 1) % connector.size());
@@ -92,6 +94,9 @@ public record DatabaseInspector(Session session, TableColumns columns, Nacos33Ta
                 newest.sign().isPresent() ? Phrase.of("Nacos 3.3") : schema(),
                 counts,
                 new OddRowSearch(session, columns).findAll(newest),
+                columns.has("users") && columns.has("roles")
+                        ? AccountTables.users(session)
+                        : List.of(),
                 obstacles,
                 obstacles.isEmpty() ? steps() : List.of());
     }
