@@ -41,6 +41,7 @@ final class Nacos33TablesTest {
         try (DatabaseServer server = kind.start(folder.resolve("db"))) {
             NacosDatabase.create(server);
             fill(server);
+            mixCollations(kind, server);
             namesWhatIsNotServed(server);
             StorageSettings settings = StorageNode.settings(server, DatabaseServer.USER);
             assertThatThrownBy(() -> StorageNode.start(settings).close())
@@ -149,6 +150,7 @@ final class Nacos33TablesTest {
             StorageSettings settings = StorageNode.settings(server, DatabaseServer.USER);
             for (String tenantOfOthers : List.of("", "public")) {
                 NacosDatabase.create(server);
+                mixCollations(kind, server);
                 insert(server, "other", tenantOfOthers, "ann", "old");
                 for (String name : List.of("changed", "removed", "reloaded", "deleted")) {
                     insert(server, name, "", TWIN, "old");
@@ -191,6 +193,17 @@ final class Nacos33TablesTest {
                                 "nacos",
                                 "SELECT content FROM his_config_info WHERE data_id = 'removed'"))
                 .containsExactly(List.of("old"));
+    }
+
+    /** Gives the tables collations that MySQL cannot compare, as the dumps of some projects do. */
+    private static void mixCollations(DatabaseKind kind, DatabaseServer server) {
+        if (kind != DatabaseKind.POSTGRESQL) {
+            String change = "ALTER TABLE %s CONVERT TO CHARACTER SET utf8mb4 COLLATE utf8mb4_%s_ci";
+            server.run("nacos", change.formatted("config_info", "unicode_520"));
+            server.run("nacos", change.formatted("config_info_gray", "general"));
+            server.run("nacos", change.formatted("his_config_info", "unicode"));
+            server.run("nacos", change.formatted("tenant_info", "general"));
+        }
     }
 
     /** Writes what remains after Nacos 3.3 has deleted, edited and stopped things. */

@@ -38,9 +38,12 @@ public final class TableColumns {
     /**
      * The type of a column, and its maximum number of characters. The length is 0 if there is no
      * limit.
+     *
+     * @param charset the character set of a text column in MySQL, and otherwise empty
      */
-    private record Column(long length, String type, boolean isKey) {
-        static final Column MISSING = new Column(0, "", false);
+    private record Column(
+            long length, String type, boolean isKey, String charset, String collation) {
+        static final Column MISSING = new Column(0, "", false, "", "");
     }
 
     private final Map<String, Map<String, Column>> tables = new HashMap<>();
@@ -66,7 +69,12 @@ public final class TableColumns {
         tables.computeIfAbsent(row.text(1).toLowerCase(Locale.ROOT), _ -> new HashMap<>())
                 .put(
                         row.text(2).toLowerCase(Locale.ROOT),
-                        new Column(row.number(3), row.text(4), row.number(5) > 0));
+                        new Column(
+                                row.number(3),
+                                row.text(4),
+                                row.number(5) > 0,
+                                row.text(6),
+                                row.text(7)));
     }
 
     /** Returns the column of a Nacos table for which the database generates values. */
@@ -160,6 +168,19 @@ public final class TableColumns {
         return storesAnyBytes
                 ? "(SELECT * FROM %1$s WHERE %2$s) %1$s".formatted(table, Dialect.isUtf8(table))
                 : table;
+    }
+
+    /**
+     * Converts an SQL expression, so that it can be compared with a column of another table. MySQL
+     * refuses to compare texts with different collations. The collation of the column is used,
+     * because only then can its index be searched.
+     */
+    public String comparableTo(String table, String column, String expression) {
+        Column other = column(table, column);
+        return other.charset().isEmpty()
+                ? expression
+                : "CONVERT(%s USING %s) COLLATE %s"
+                        .formatted(expression, other.charset(), other.collation());
     }
 
     public boolean has(String table) {

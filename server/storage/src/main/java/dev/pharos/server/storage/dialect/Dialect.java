@@ -303,7 +303,8 @@ public enum Dialect {
 
     /**
      * Returns a query for the table, name, maximum length and type of each column. A fifth value is
-     * 0 if {@link #replacing} would fail with that column as the id.
+     * 0 if {@link #replacing} would fail with that column as the id. The character set and the
+     * collation follow, but only in MySQL.
      */
     public String columns() {
         // Unlike information_schema, the catalog also shows tables that the account may not use.
@@ -313,12 +314,14 @@ public enum Dialect {
                   information_schema._pg_char_max_length(atttypid, atttypmod),
                   format_type(atttypid, NULL),
                   (SELECT COUNT(*) FROM pg_index
-                    WHERE indrelid = c.oid AND indisunique AND indkey::text = attnum::text)
+                    WHERE indrelid = c.oid AND indisunique AND indkey::text = attnum::text),
+                  NULL, NULL
                 FROM %s
                 """
                         .formatted(VISIBLE_COLUMNS);
         return this == MYSQL
-                ? "SELECT table_name, column_name, character_maximum_length, data_type, 1 FROM"
+                ? "SELECT table_name, column_name, character_maximum_length, data_type, 1,"
+                        + " character_set_name, collation_name FROM"
                         + " information_schema.columns WHERE table_schema = DATABASE()"
                 : catalog;
     }

@@ -31,6 +31,8 @@ public record Nacos33Tables(Session session, TableColumns columns) {
     private static final List<String> ADDED =
             List.of("ai_resource_task", "ai_resource_search_document", "ai_resource_search_chunk");
 
+    private static final String HISTORY = "his_config_info";
+
     /** A finding names at most this many rows. It names the next rows when these are gone. */
     private static final int NAMED_MAX = 500;
 
@@ -59,8 +61,12 @@ public record Nacos33Tables(Session session, TableColumns columns) {
                     new Table(GrayTables.TAG, "CONCAT('tag_', c.tag_id)"));
 
     /** Returns the SQL condition that a row belongs to the configuration of the row {@code c}. */
-    private static String sameKey(String row) {
-        return "%1$s.data_id = c.data_id AND %1$s.group_id = c.group_id".formatted(row);
+    private String sameKey(String table, String row) {
+        return "%1$s.data_id = %2$s AND %1$s.group_id = %3$s"
+                .formatted(
+                        row,
+                        columns.comparableTo(table, "data_id", "c.data_id"),
+                        columns.comparableTo(table, "group_id", "c.group_id"));
     }
 
     /** Returns the SQL for the tenant under which Nacos 3.3 would store a row. */
@@ -153,10 +159,13 @@ public record Nacos33Tables(Session session, TableColumns columns) {
     }
 
     /** Returns the SQL for the mirror rows whose table lacks the original, to follow FROM. */
-    private static String loneMirrors(Table table) {
+    private String loneMirrors(Table table) {
         String original =
                 "%s AND d.tenant_id = 'public' AND %s = %s"
-                        .formatted(sameKey("d"), table.otherGrayName(), table.grayName());
+                        .formatted(
+                                sameKey(table.name(), "d"),
+                                table.otherGrayName(),
+                                table.grayName());
         return "%1$s c WHERE %2$s AND NOT EXISTS (SELECT 1 FROM %1$s d WHERE %3$s)"
                 .formatted(table.name(), PublicTenant.MIRROR_OF_PUBLIC, original);
     }
@@ -176,9 +185,15 @@ public record Nacos33Tables(Session session, TableColumns columns) {
     }
 
     private String history(Table table, String row) {
-        String gray = columns.has("his_config_info", "gray_name") ? row + ".gray_name" : "''";
+        String gray = columns.has(HISTORY, "gray_name") ? row + ".gray_name" : "''";
         return "FROM his_config_info %s WHERE %s AND %s = %s AND COALESCE(%s, '') = %s"
-                .formatted(row, sameKey(row), tenant(row), tenant("c"), gray, table.grayName());
+                .formatted(
+                        row,
+                        sameKey(HISTORY, row),
+                        tenant(row),
+                        columns.comparableTo(HISTORY, "tenant_id", tenant("c")),
+                        gray,
+                        columns.comparableTo(HISTORY, "gray_name", table.grayName()));
     }
 
     private List<Finding> find(Function<Table, String> condition) throws SQLException {
@@ -199,7 +214,7 @@ public record Nacos33Tables(Session session, TableColumns columns) {
         return all;
     }
 
-    /** Returns the SQL for the left-over mirror rows that are not served, to follow FROM. */
+    /** Returns the SQL for each table's mirror rows that are not served, to follow FROM. */
     Map<String, String> unservedMirrors() {
         Map<String, String> all = new LinkedHashMap<>();
         for (Table table : present()) {
@@ -216,17 +231,23 @@ public record Nacos33Tables(Session session, TableColumns columns) {
     private List<Table> present() {
         return TABLES.stream()
                 .filter(table -> columns.has(table.name()) && columns.has(table.successor()))
-                .filter(_ -> columns.has("his_config_info"))
+                .filter(_ -> columns.has(HISTORY))
                 .filter(table -> sign().isPresent() || table.name().equals(table.successor()))
                 .toList();
     }
 
-    private static String leftOver(Table table) {
-        String same = sameKey("d") + " AND d.tenant_id = " + tenant("c");
-        if (table.successor().equals(GrayTables.GRAY)) {
-            same += " AND d.gray_name = " + table.grayName();
+    private String leftOver(Table table) {
+        String next = table.successor();
+        String same =
+                sameKey(next, "d")
+                        + " AND d.tenant_id = "
+                        + columns.comparableTo(next, "tenant_id", tenant("c"));
+        if (next.equals(GrayTables.GRAY)) {
+            same +=
+                    " AND d.gray_name = "
+                            + columns.comparableTo(next, "gray_name", table.grayName());
         }
         return "%s c WHERE c.group_id <> '' AND NOT EXISTS (SELECT 1 FROM %s d WHERE %s)"
-                .formatted(table.name(), table.successor(), same);
+                .formatted(table.name(), next, same);
     }
 }

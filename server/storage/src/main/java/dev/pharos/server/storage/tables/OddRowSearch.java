@@ -117,8 +117,9 @@ final class OddRowSearch {
         if (columns.has("tenant_info")) {
             count(
                     new Phrase("namespace without a row in tenant_info"),
-                    "config_info c WHERE tenant_id NOT IN ('', 'public') AND tenant_id NOT IN"
-                            + " (SELECT tenant_id FROM tenant_info)",
+                    "config_info c WHERE tenant_id NOT IN ('', 'public') AND "
+                            + columns.comparableTo("tenant_info", "tenant_id", "tenant_id")
+                            + " NOT IN (SELECT tenant_id FROM tenant_info)",
                     new Phrase(
                             "these configurations are served, but their namespace is missing from"
                                     + " the list of namespaces"));
