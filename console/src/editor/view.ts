@@ -1,5 +1,4 @@
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
-import type { Extension } from '@codemirror/state';
 import { tags } from '@lezer/highlight';
 import './view.css';
 
@@ -13,4 +12,4 @@ const colours = HighlightStyle.define([
 ]);
 
 /** Common look of all editors. Colours are those of the page's style sheet. */
-export const look: Extension = syntaxHighlighting(colours);
+export const look = syntaxHighlighting(colours);

@@ -20,7 +20,9 @@ import java.util.regex.Pattern;
 final class SdkBuild {
     private static final Tool PYTHON =
             new Tool(
-                    "Python 3.10 or newer", "Python 3\\.[1-9]\\d", List.of("python3", "--version"));
+                    "Python 3.15 or newer",
+                    "Python 3\\.(1[5-9]|[2-9]\\d)",
+                    List.of("python3", "--version"));
 
     /** One pip and one setuptools for all environments: installing them takes longer than most. */
     private static final SdkBuild PIP =
@@ -47,8 +49,8 @@ final class SdkBuild {
             new SdkBuild(
                     new Installation("go", "."),
                     new Tool(
-                            "Go 1.21 or newer",
-                            "go1\\.(2[1-9]|[3-9]\\d)",
+                            "Go 1.27 or newer",
+                            "go1\\.(2[7-9]|[3-9]\\d)",
                             List.of("go", "version")),
                     Optional.empty(),
                     List.of(List.of("./go.sh", "mod", "download")),
@@ -73,10 +75,7 @@ final class SdkBuild {
     private static final SdkBuild RUST =
             new SdkBuild(
                     new Installation("rust", "."),
-                    new Tool(
-                            "Rust 1.85 or newer",
-                            "cargo 1\\.(8[5-9]|9\\d|\\d{3})",
-                            List.of("cargo", "-V")),
+                    new Tool("Rust 1.100 or newer", "cargo 1\\.\\d{3}", List.of("cargo", "-V")),
                     Optional.empty(),
                     List.of(List.of("cargo", "fetch", "--locked")),
                     List.of(List.of("cargo", "build", "--locked", "--offline")));

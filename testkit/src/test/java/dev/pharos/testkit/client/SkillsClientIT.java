@@ -95,9 +95,6 @@ final class SkillsClientIT {
 
     @Test
     void npxSkillsAddsAPublicSkill() throws Exception {
-        assumeThat(run(List.of("node", "--version")))
-                .as("skills needs Node.js 22")
-                .doesNotMatch("v(1\\d|2[01])\\.[\\s\\S]*");
         cli("skill-scope", "pdf", "--scope", "PUBLIC");
         String base = "http://" + fixture.node().address() + "/nacos/registry/public";
 

@@ -37,7 +37,7 @@ public final class ConsoleFiles implements Endpoints {
     private static final String NONCE = "__NONCE__";
     private static final int NONCE_BYTES = 16;
     private static final String MISSING =
-            "This node was built without its web console. Install Node.js 22.12 or newer, run"
+            "This node was built without its web console. Install Node.js 26 or newer, run"
                     + " console/build.sh, and build Pharos again. The APIs work without the"
                     + " console.\n";
 

@@ -125,7 +125,8 @@ record AccountImporter(NodeClient node, boolean overwrites, ImportReport report)
                     label,
                     new Phrase(
                             "it is a regular expression, but Pharos treats only * as a wildcard"));
-        } else if (present.permissions().contains(one)) {
+        } else if (!one.canMatch() || present.permissions().contains(one)) {
+            // A permission that matches nothing has no effect on either side.
             report.add(Kind.PERMISSIONS, ImportResult.UNCHANGED);
         } else {
             grant(
