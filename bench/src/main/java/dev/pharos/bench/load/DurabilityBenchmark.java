@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,7 +150,8 @@ public final class DurabilityBenchmark {
         private static final int PORT = 20_848;
 
         /** One running node. */
-        record Running(BenchmarkServers.Launch launch, int port) implements AutoCloseable {
+        record Running(BenchmarkServers.Launch launch, int port, Path data)
+                implements AutoCloseable {
             long pid() {
                 return launch.pid();
             }
@@ -159,6 +161,8 @@ public final class DurabilityBenchmark {
                 URI uri = URI.create("http://127.0.0.1:" + port + "/nacos/v1/pharos/backup");
                 HttpURLConnection call = (HttpURLConnection) uri.toURL().openConnection();
                 call.setRequestMethod("POST");
+                call.setRequestProperty(
+                        "accessToken", Files.readString(data.resolve("operator-token")).strip());
                 try (InputStream backup = call.getInputStream()) {
                     backup.transferTo(OutputStream.nullOutputStream());
                 }

@@ -81,9 +81,14 @@ final class HttpGolden {
 
     private static final Map<String, String> WITH_LOGIN =
             Map.of(
-                    "nacos.core.auth.enabled", "true",
-                    "nacos.core.auth.server.identity.key", "nacosIdKey",
-                    "nacos.core.auth.server.identity.value", "nacosIdValue");
+                    "nacos.core.auth.enabled",
+                    "true",
+                    "pharos.auth.server-identity",
+                    "true",
+                    "nacos.core.auth.server.identity.key",
+                    "nacosIdKey",
+                    "nacos.core.auth.server.identity.value",
+                    "nacosIdValue");
 
     /** Scenarios mostly wait, so they get threads of their own instead of those of JUnit. */
     private static final int AT_ONCE = 8;

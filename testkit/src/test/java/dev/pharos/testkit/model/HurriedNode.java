@@ -28,6 +28,7 @@ final class HurriedNode implements AutoCloseable {
         this.data = data;
         this.port = port;
         this.settings = new HashMap<>(further);
+        settings.put("pharos.auth.server-identity", "true");
         settings.put("nacos.core.auth.server.identity.key", Api.IDENTITY);
         settings.put("nacos.core.auth.server.identity.value", Api.IDENTITY);
     }

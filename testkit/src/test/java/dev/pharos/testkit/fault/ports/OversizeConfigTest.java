@@ -36,6 +36,8 @@ final class OversizeConfigTest {
 
     private static final Map<String, String> IDENTITY =
             Map.of(
+                    "pharos.auth.server-identity",
+                    "true",
                     "nacos.core.auth.server.identity.key",
                     "identity",
                     "nacos.core.auth.server.identity.value",

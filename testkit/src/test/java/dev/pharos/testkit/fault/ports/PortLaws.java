@@ -80,6 +80,7 @@ final class PortLaws {
                         List.of(
                                 "--set=nacos.standalone=false",
                                 "--set=nacos.member.list=127.0.0.1:" + port,
+                                "--set=pharos.auth.server-identity=true",
                                 "--set=nacos.core.auth.server.identity.key=identity",
                                 "--set=nacos.core.auth.server.identity.value=of-the-test",
                                 "--set=nacos.naming.dns.enabled=true",

@@ -28,6 +28,7 @@ final class RouteLaws {
                                         "-XX:+ExitOnOutOfMemoryError",
                                         "-XX:ActiveProcessorCount=32"),
                                 Path.of("target", "fault", "routes"),
+                                "--set=pharos.auth.server-identity=true",
                                 "--set=nacos.core.auth.server.identity.key=identity",
                                 "--set=nacos.core.auth.server.identity.value=of-the-test");
                 TestHttp http = new TestHttp()) {

@@ -105,8 +105,8 @@ final class DecisionLogTest {
                         "removed config=public/g/logged md5=- was=" + b + " by=127.0.0.1",
                         "refused remove config=public/g/logged gray=beta by=127.0.0.1 reason=\"gray"
                                 + " version beta of public/g/logged not found\"",
-                        "create-namespace id=logged name=logged by=127.0.0.1",
-                        "refused create-namespace id=logged name=logged by=127.0.0.1"
+                        "create-namespace id=logged name=logged by=127.0.0.1 user=(operator)",
+                        "refused create-namespace id=logged name=logged by=127.0.0.1 user=(operator)"
                                 + " reason=\"namespace logged: it exists already\"")
                 .doesNotHaveDuplicates();
     }
