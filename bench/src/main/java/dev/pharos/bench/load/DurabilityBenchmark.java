@@ -198,7 +198,7 @@ public final class DurabilityBenchmark {
                             registration,
                             ProcessStats.cpuSeconds(launch.pid()),
                             launch.ready()));
-            return new Running(launch, PORT);
+            return new Running(launch, PORT, data);
         }
     }
 }

@@ -41,7 +41,7 @@ final class MigrateCheckCli implements Callable<Integer> {
     public Integer call() throws IOException, SettingException {
         LoadedSettings loaded = options.withDatabase();
         DatabaseReport report = Databases.inspect(StartCheck.database(loaded));
-        List<Phrase> notes = AccessNotes.of(loaded);
+        List<Phrase> notes = AccessNotes.of(loaded.settings());
         List<Refused> accounts = RefusedAccounts.among(report.users());
         format.result(
                 json -> {

@@ -9,6 +9,7 @@ import dev.pharos.core.access.AuditEntry;
 import dev.pharos.core.access.User;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.core.model.Resource;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
@@ -79,15 +80,18 @@ final class DefaultPasswords {
      * @param open the users who still have the default password
      */
     void report(List<User> open, AccessView view) {
-        FindingKind kind = FindingKind.DEFAULT_PASSWORD;
         findings.replace(
-                kind,
-                open.stream()
-                        .map(
-                                user ->
-                                        kind.at(new Phrase("user {name}").with("name", user.name()))
-                                                .with("command", command(user, view)))
-                        .toList());
+                FindingKind.DEFAULT_PASSWORD,
+                open.stream().map(user -> finding(user, view)).toList());
+    }
+
+    private static Findings.Finding finding(User user, AccessView view) {
+        FindingKind kind = FindingKind.DEFAULT_PASSWORD;
+        return kind.at(new Phrase("user {name}").with("name", user.name()))
+                .with("command", command(user, view))
+                .naming(
+                        List.of(Resource.EVERYTHING),
+                        kind.at(Findings.HIDDEN).with("command", "pharos user reset NAME"));
     }
 
     private static String command(User user, AccessView view) {

@@ -38,24 +38,24 @@ public final class RefusedAccounts {
         if (!AccountService.isName(user.name())) {
             return Optional.of(
                     new Phrase(
-                            "Pharos does not allow this user name. Create an account with"
-                                    + " another name"));
+                            "Pharos does not allow this user name. Create an account"
+                                    + " with another name"));
         }
         return User.isHash(user.passwordHash())
                 ? Optional.empty()
                 : Optional.of(
                         new Phrase(
-                                "the stored password is not a bcrypt hash. Set a new password"
-                                        + " in Nacos"));
+                                "the stored password is not a bcrypt hash. Set a new"
+                                        + " password in Nacos"));
     }
 
     private static Optional<Phrase> whyOpen(User user, PasswordHasher hasher) {
         return user.isAdmin() && hasher.matches(DefaultPasswords.WELL_KNOWN, user.passwordHash())
                 ? Optional.of(
                         new Phrase(
-                                "this administrator still has the default password of Nacos."
-                                        + " Set a new password in Nacos, and give it to the applications"
-                                        + " that use this account"))
+                                "this administrator still has the default password of"
+                                        + " Nacos. Set a new password in Nacos, and give it to the"
+                                        + " applications that use this account"))
                 : Optional.empty();
     }
 }
