@@ -13,13 +13,13 @@ export function RefusedClients({ refusals }: { refusals: MissingRight[] }) {
       className="gap-below"
       type="warning"
       showIcon
-      title={t('Requests for this service were refused because of their login or their permissions.')}
+      title={t('Requests for this service were refused because a login or a permission is missing.')}
       description={refusals.map((one) => (
         <div key={JSON.stringify(one)}>
           {t(
             one.action === 'r'
-              ? 'Refused reads from {client}: {count} until {time} ({reason})'
-              : 'Refused registrations or heartbeats from {client}: {count} until {time} ({reason})',
+              ? 'Refused reads from {client}: {count} in total, the last at {time} ({reason})'
+              : 'Refused registrations or heartbeats from {client}: {count} in total, the last at {time} ({reason})',
             {
               client: plain(one.app ? `${one.app} (${one.ip})` : one.ip),
               count: one.refused,

@@ -87,8 +87,9 @@ public record HttpAuthenticator(
                 settings.table().isReported(variant.access(), operation.api())
                         ? call -> observe(call, target)
                         : tokens.hasProvider() ? this::prepareToken : Authenticator.NONE;
+        boolean changes = !operation.method().equals("GET") || variant.endpoint().changesOnGet();
         return call ->
-                loginNeed(call, variant.access(), operation.api())
+                loginNeed(call, variant.access(), operation.api(), changes)
                         .map(need -> require(call, target, need))
                         .orElseGet(() -> open.authenticate(call));
     }
@@ -119,13 +120,17 @@ public record HttpAuthenticator(
         }
     }
 
-    /** Returns why a call with this access rule needs a login, or empty if it needs no login. */
-    Optional<LoginNeed> loginNeed(HttpCall call, Access rule, Api api) {
+    /** Returns why this caller would need a login for a read in the API v1 that has this rule. */
+    Optional<LoginNeed> loginNeed(HttpCall call, Access rule) {
+        return loginNeed(call, rule, Api.OTHER, /* changes= */ false);
+    }
+
+    private Optional<LoginNeed> loginNeed(HttpCall call, Access rule, Api api, boolean changes) {
         var source =
                 new AccessTable.Source(
                         call.remote().getAddress(),
                         call.forwardedAddresses(),
-                        settings.origins().foreignPage(call));
+                        settings.origins().foreignPage(call, changes));
         return settings.table().loginNeed(rule, api, source);
     }
 
@@ -152,7 +157,16 @@ public record HttpAuthenticator(
 
     /** Returns the account that a call's credentials name, whether they are valid or not. */
     private static Optional<String> claimedAccount(HttpCall call) {
-        return AccessTokens.of(call).flatMap(LoginRefusals::claimedAccount);
+        try {
+            Optional<String> token = AccessTokens.of(call);
+            return token.isPresent()
+                    ? token.flatMap(LoginRefusals::claimedAccount)
+                    : Credentials.basic(call)
+                            .or(() -> Credentials.sentWith(call))
+                            .map(Credentials::user);
+        } catch (FaultException _) {
+            return Optional.empty(); // A parameter is invalid.
+        }
     }
 
     /** Returns the caller. If a parameter is invalid, the caller has only its address. */
@@ -190,18 +204,31 @@ public record HttpAuthenticator(
     /**
      * Returns the findings that a health check may show. A health check needs no login, but the
      * findings describe the node, and some findings name configurations, services or users.
+     *
+     * @throws FaultException if the {@code pharos} command may see no findings. It would otherwise
+     *     report a healthy node.
      */
     public List<Diagnosis.Entry> findingsFor(HttpCall call, Diagnosis diagnosis) {
-        Caller anonymous = caller(call, Api.OTHER, Principal.Account.ANONYMOUS);
-        Optional<Principal> user = ownerOfToken(() -> AccessTokens.of(call), anonymous);
+        Optional<Caller> user = loggedIn(call);
         if (user.isPresent()) {
-            return diagnosis.shownTo(access.mayRead(anonymous.with(user.get())));
+            return diagnosis.shownTo(access.mayRead(user.get()));
         }
-        if (loginNeed(call, Access.NEIGHBOUR, Api.OTHER).isPresent()) {
-            return List.of();
+        Optional<LoginNeed> need = loginNeed(call, Access.NEIGHBOUR);
+        if (need.isPresent() && call.wantsCodedErrors()) {
+            throw FaultException.unauthenticated(need.get().message());
         }
-        boolean seesNames = loginNeed(call, Access.USER, Api.OTHER).isEmpty();
-        return diagnosis.shownTo(_ -> seesNames);
+        boolean seesNames = loginNeed(call, Access.USER).isEmpty();
+        return need.isPresent() ? List.of() : diagnosis.shownTo(_ -> seesNames);
+    }
+
+    /** Returns whether a health check may say why the node does not work. */
+    public boolean maySeeCauses(HttpCall call) {
+        return loginNeed(call, Access.NEIGHBOUR).isEmpty() || loggedIn(call).isPresent();
+    }
+
+    private Optional<Caller> loggedIn(HttpCall call) {
+        Caller anonymous = caller(call, Api.OTHER, Principal.Account.ANONYMOUS);
+        return ownerOfToken(() -> AccessTokens.of(call), anonymous).map(anonymous::with);
     }
 
     /** Returns the owner of the token that a caller has sent, or empty if it is not valid. */
@@ -235,8 +262,7 @@ public record HttpAuthenticator(
         // Prometheus cannot renew a token, so it may use HTTP Basic authentication.
         Optional<Credentials> sent =
                 (api == Api.PROMETHEUS ? Credentials.basic(call) : Optional.<Credentials>empty())
-                        .or(() -> Credentials.of(call::parameter))
-                        .or(() -> Credentials.of(call::headerText));
+                        .or(() -> Credentials.sentWith(call));
         if (sent.isEmpty() || api == Api.AUTH_V1 || api == Api.AUTH_V3) {
             throw new FaultException(LoginService.NO_LOGIN);
         }
@@ -251,7 +277,11 @@ public record HttpAuthenticator(
          * Reads the user name and password from parameters or headers. Headers are supported
          * because nacos-mcp-router cannot log in any other way.
          */
-        static Optional<Credentials> of(Function<String, Optional<String>> values) {
+        static Optional<Credentials> sentWith(HttpCall call) {
+            return of(call::parameter).or(() -> of(call::headerText));
+        }
+
+        private static Optional<Credentials> of(Function<String, Optional<String>> values) {
             String user = values.apply("username").orElse(null);
             return user == null
                     ? Optional.empty()

@@ -52,7 +52,7 @@ public record LoginEndpoints(
     private static final int NO_LOGIN_SECONDS = 18_000;
 
     /**
-     * A client repeats a failed login soon if the login may succeed then. The node may be
+     * The lifetime of a placeholder token when a later login may succeed. The node may be
      * overloaded, or the operator may create the account after reading the login report.
      */
     private static final int RETRY_SECONDS = 30;
@@ -99,7 +99,7 @@ public record LoginEndpoints(
         if (call.wantsCodedErrors()) {
             return attempt(request, user);
         }
-        Optional<LoginNeed> need = authenticator.loginNeed(call, Access.APPLICATION, Api.OTHER);
+        Optional<LoginNeed> need = authenticator.loginNeed(call, Access.APPLICATION);
         if (need.isPresent() || (request.api() == Api.AUTH_V3 && !isJavaSdk(call))) {
             CompletionStage<HttpResponse> attempt = attempt(request, user);
             return Responses.recover(

@@ -29,7 +29,7 @@ public record AccessTable(
             new LoginNeed(
                     RefusalCause.LOGIN,
                     new Phrase(
-                            "user not found: log in first. This request is an operator's work, so it needs a login. Give an SDK a user name and a password. For a script, create an API token with `pharos token create`, and send it in the header 'Authorization: Bearer TOKEN'"),
+                            "user not found: log in first. This is an administrative request, so it needs a login. Give an SDK a user name and a password. For a script, create an API token with `pharos token create`, and send it in the header 'Authorization: Bearer TOKEN'"),
                     Refusal.NO_LOGIN);
 
     /**
@@ -131,7 +131,7 @@ public record AccessTable(
                                         + " page without a login, add its origin to"
                                         + " pharos.http.origins")
                         .with("origin", shown(origin)),
-                new Phrase("no login, and a web page of the origin {origin}")
+                new Phrase("no login; sent by a web page at {origin}")
                         .with("origin", shown(origin)));
     }
 

@@ -28,6 +28,7 @@ import java.util.function.Function;
  *
  * @param selector the condition that selects this endpoint if several endpoints have the same
  *     method and path
+ * @param changesOnGet whether a {@code GET} request changes something, as some paths of Nacos do
  * @param body the record that describes a JSON body
  */
 public record Endpoint(
@@ -36,6 +37,7 @@ public record Endpoint(
         List<Param<?>> params,
         Optional<Param<Boolean>> selector,
         Route.Mode mode,
+        boolean changesOnGet,
         Optional<Class<?>> body,
         Optional<Answer> answer,
         Function<Request, CompletionStage<HttpResponse>> handler) {
@@ -71,7 +73,8 @@ public record Endpoint(
     /** Returns a copy whose errors also follow this rule, at all paths. */
     public Endpoint withErrors(ErrorRule rule) {
         List<Location> changed = locations.stream().map(one -> one.with(rule)).toList();
-        return new Endpoint(summary, changed, params, selector, mode, body, answer, handler);
+        return new Endpoint(
+                summary, changed, params, selector, mode, changesOnGet, body, answer, handler);
     }
 
     /**
@@ -103,6 +106,7 @@ public record Endpoint(
         private Optional<Class<?>> body = Optional.empty();
         private Optional<Answer> answer = Optional.empty();
         private Optional<BuildLimit> buildLimit = Optional.empty();
+        private boolean changesOnGet;
 
         private Builder(Start start) {
             this.start = start;
@@ -138,6 +142,12 @@ public record Endpoint(
          */
         public Builder when(Param<Boolean> condition) {
             selector = Optional.of(condition);
+            return this;
+        }
+
+        /** Declares that a {@code GET} request changes something, so a link must not trigger it. */
+        public Builder changesOnGet() {
+            changesOnGet = true;
             return this;
         }
 
@@ -266,6 +276,7 @@ public record Endpoint(
                     params,
                     selector,
                     mode,
+                    changesOnGet,
                     body,
                     answer,
                     handler);

@@ -41,8 +41,9 @@ public record LoginRefusals(LoginService logins, Consumer<Refusal> log) {
             log.accept(Refusal.ofLogin(caller, need.cause(), need.summary(), right));
             return FaultException.unauthenticated(need.message());
         }
+        // Only a caller in the trusted networks counts as a sign that accounts were lost.
         log.accept(
-                account.filter(logins::isUnknown)
+                account.filter(name -> need.cause() == RefusalCause.LOGIN && logins.isUnknown(name))
                         .map(name -> Refusal.ofAccount(caller, name, right))
                         .orElseGet(
                                 () ->

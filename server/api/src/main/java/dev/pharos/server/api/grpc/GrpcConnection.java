@@ -121,7 +121,7 @@ public final class GrpcConnection implements ClientConnection {
         return forwarded;
     }
 
-    /** Adds entries of forwarding headers. Too many are replaced by an entry that is no address. */
+    /** Adds entries of forwarding headers. Beyond the limit, the connection counts as untrusted. */
     void addForwarded(List<String> entries) {
         if (!forwarded.containsAll(entries)) {
             List<String> all =

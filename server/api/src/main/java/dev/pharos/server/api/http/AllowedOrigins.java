@@ -33,12 +33,14 @@ public record AllowedOrigins(Set<String> names) {
     /**
      * Returns the origin of the web page that has sent a call. The result is empty if no page has
      * sent the call, or if the page belongs to this node or to an allowed origin.
+     *
+     * @param changes whether the call changes something
      */
-    public Optional<String> foreignPage(HttpCall call) {
-        return page(call).filter(origin -> !allows(origin));
+    public Optional<String> foreignPage(HttpCall call, boolean changes) {
+        return page(call, changes).filter(origin -> !allows(origin));
     }
 
-    private static Optional<String> page(HttpCall call) {
+    private static Optional<String> page(HttpCall call, boolean changes) {
         Optional<String> origin =
                 call.header("Origin").or(() -> call.header("Referer").map(AllowedOrigins::origin));
         // Browsers send this header only over HTTPS and to localhost.
@@ -59,11 +61,10 @@ public record AllowedOrigins(Set<String> names) {
         if (isBrowser(call) && DOMAIN.matcher(host).matches()) {
             return Optional.of(call.scheme() + "://" + host);
         }
-        // A page can hide its origin when it loads a script or an image. The address bar sends no
-        // origin either, but it sends this header.
-        return origin.isEmpty() && call.header("Upgrade-Insecure-Requests").isEmpty()
-                ? Optional.of(HIDDEN)
-                : Optional.empty();
+        // A page can hide its origin. The address bar sends no origin either, but it sends this
+        // header. So does a hidden frame, whose page cannot read the response.
+        boolean isHarmless = !changes && call.header("Upgrade-Insecure-Requests").isPresent();
+        return origin.isEmpty() && !isHarmless ? Optional.of(HIDDEN) : Optional.empty();
     }
 
     /** Every browser sends both headers. Some tools, such as PowerShell, send one of them. */

@@ -38,7 +38,8 @@ final class RequestExecutor {
 
     /**
      * How long the refusal of a long poll is delayed. The 1.x SDKs repeat a refused poll without a
-     * pause. The delay takes no place among the long polls, so strangers cannot fill that list.
+     * pause. A delayed refusal does not count towards the limit of long polls, so strangers cannot
+     * use up that limit.
      */
     private static final long REFUSED_POLL_MILLIS = 2_000;
 

@@ -75,6 +75,7 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
                         .at("/v1/ns/api/clientBeat")
                         .alsoAs("GET", "/v1/ns/api/clientBeat")
                         .alsoAs("POST", "/v1/ns/api/clientBeat")
+                        .changesOnGet()
                         .takes(DOM, BEAT, BEAT_IP, BEAT_PORT, CLUSTER_V1)
                         .async(this::oldBeat),
                 post(

@@ -67,11 +67,13 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
                                         + " to other nodes")
                         .at("/v1/core/loader/reloadCurrent", "/v2/core/loader/reloadCurrent")
                         .alsoAs("POST", "/v3/admin/core/loader/reloadCurrent")
+                        .changesOnGet()
                         .takes(COUNT, TARGET)
                         .immediate(this::keep),
                 get(ADMIN, "Moves one client to another node")
                         .at("/v1/core/loader/reloadClient", "/v2/core/loader/reloadClient")
                         .alsoAs("POST", "/v3/admin/core/loader/reloadClient")
+                        .changesOnGet()
                         .takes(CONNECTION, TARGET)
                         .immediate(this::reset),
                 get(ADMIN, "Balances the gRPC clients across the nodes")
@@ -79,6 +81,7 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
                                 "/v1/core/loader/smartReloadCluster",
                                 "/v2/core/loader/smartReloadCluster")
                         .alsoAs("POST", "/v3/admin/core/loader/smartReloadCluster")
+                        .changesOnGet()
                         .takes(TOLERANCE)
                         .async(
                                 r ->

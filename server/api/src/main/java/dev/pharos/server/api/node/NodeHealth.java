@@ -1,6 +1,7 @@
 package dev.pharos.server.api.node;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.FindingJson;
 import dev.pharos.server.spi.NodeAddress;
@@ -40,6 +41,10 @@ public record NodeHealth(
     private static final String UP = "UP";
     private static final String DOWN = "DOWN";
     private static final int NOT_NOW = 503;
+    private static final Fault HIDDEN =
+            new Fault.Unavailable(
+                    new Phrase("the cause is hidden from callers outside the trusted networks"),
+                    new Phrase("log in to see the cause"));
 
     /**
      * The health status of a node that runs but is not fully working. Spring Boot does not define
@@ -60,6 +65,18 @@ public record NodeHealth(
         Part(String words) {
             this.words = words;
         }
+    }
+
+    /** Returns the same health without its causes, which can name addresses and database users. */
+    public NodeHealth withoutCauses() {
+        return new NodeHealth(
+                () -> refusal.get().map(_ -> HIDDEN),
+                refusedPart,
+                () -> whyUnreadable.get().map(_ -> HIDDEN),
+                () -> unreadyReason.get().map(_ -> HIDDEN),
+                findings,
+                List::of,
+                address);
     }
 
     /** Describes what the node currently cannot do, and why. Empty if the node is fully working. */

@@ -15,6 +15,7 @@ import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.ResultCode;
@@ -22,6 +23,7 @@ import dev.pharos.server.api.response.Results;
 import dev.pharos.server.api.response.ResultsV1;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -30,12 +32,13 @@ import java.util.regex.Pattern;
  *
  * @param stateV1 returns the node's mode and settings for API v1. The result depends on the port
  *     that receives the request
+ * @param healthFor returns the health as the caller may see it
  * @param self returns the id of this node
  */
 public record StateEndpoints(
         Supplier<ServerState> stateV1,
         Supplier<ServerState> stateV3,
-        NodeHealth health,
+        Function<HttpCall, NodeHealth> healthFor,
         Supplier<NodeId> self)
         implements Endpoints {
     /** The path at which Nacos and every release of Pharos tell their mode. */
@@ -94,7 +97,7 @@ public record StateEndpoints(
                                 "Returns UP if the node accepts writes of persistent data."
                                         + " Otherwise returns DOWN with the reason")
                         .at("/v1/cs/health")
-                        .immediate(_ -> writeHealth()),
+                        .immediate(this::writeHealth),
                 get(NEIGHBOUR, "Shows the node's mode, login settings and limits")
                         .at(STATE_PATH, "/v3/console/server/state", "/v3/admin/core/state")
                         .immediate(this::showState),
@@ -112,6 +115,7 @@ public record StateEndpoints(
     }
 
     private HttpResponse readiness(Request request) {
+        NodeHealth health = healthFor.apply(request.call());
         Optional<String> unready =
                 health.unreadyReason().get().map(fault -> "not ready: " + fault.message());
         if (unready.isEmpty()) {
@@ -128,7 +132,8 @@ public record StateEndpoints(
                 : Results.text(limitation.orElse("ok"));
     }
 
-    private HttpResponse writeHealth() {
+    private HttpResponse writeHealth(Request request) {
+        NodeHealth health = healthFor.apply(request.call());
         return HttpResponse.text(
                 200, health.refusal().get().map(fault -> "DOWN:" + fault.message()).orElse("UP"));
     }

@@ -147,6 +147,7 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                                         + " that Nacos 1.1.3 uses")
                         .at(V1)
                         .when(isClone)
+                        .changesOnGet()
                         .takes(IDS, CLONE_TARGET, CLONE_SOURCE)
                         .async(this::cloneByIds));
     }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "login-report",
         description = {
-            "List the clients that the nodes have refused for their login or their permissions.",
+            "List the clients that the nodes have refused because a login or a permission is missing.",
             "With pharos.auth.report-only=true, also list the clients that would be refused if logins were required."
         },
         footer = {

@@ -51,9 +51,7 @@ final class RunningMembers {
         }
     }
 
-    /**
-     * Release 0.6.0 does not tell its id, so any cluster node of that release may be the member.
-     */
+    /** A node that does not tell its id may be the member. */
     private static boolean mayBe(NodeId member, HttpProbe.Answer answer) {
         return !answer.isStandalone() && answer.id().map(member::equals).orElse(true);
     }

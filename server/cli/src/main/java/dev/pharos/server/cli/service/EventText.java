@@ -49,9 +49,10 @@ final class EventText {
         LoginReport.Client client = entry.client();
         Phrase text =
                 entry.action().equals("r")
-                        ? new Phrase("refused reads from {client}: {count} until {time} ({reason})")
+                        ? new Phrase(
+                                "refused reads from {client}: {count} in total, the last at {time} ({reason})")
                         : new Phrase(
-                                "refused registrations or heartbeats from {client}: {count} until {time} ({reason})");
+                                "refused registrations or heartbeats from {client}: {count} in total, the last at {time} ({reason})");
         return text.with("client", client.name())
                 .with("count", entry.refused())
                 .with("time", Words.time(entry.lastAt()))

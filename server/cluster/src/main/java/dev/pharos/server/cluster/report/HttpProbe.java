@@ -15,7 +15,7 @@ public interface HttpProbe {
     /**
      * The mode and the id of a node.
      *
-     * @param id the id of the node, or empty if its release does not tell the id
+     * @param id the id of the node, or empty if the node does not tell the id
      */
     record Answer(boolean isStandalone, Optional<NodeId> id) {}
 

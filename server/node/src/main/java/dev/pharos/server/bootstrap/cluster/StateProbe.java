@@ -2,6 +2,7 @@ package dev.pharos.server.bootstrap.cluster;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
@@ -86,6 +87,7 @@ public record StateProbe(String context, Optional<TlsSettings> tls) implements H
         connection.setConnectTimeout(CONNECT_MILLIS);
         connection.setReadTimeout(READ_MILLIS);
         connection.setInstanceFollowRedirects(false);
+        connection.setRequestProperty(HttpCall.ERRORS_HEADER, HttpCall.CODED_ERRORS);
         if (connection instanceof HttpsURLConnection secure) {
             secure.setSSLSocketFactory(
                     new ClientTls(Optional.empty(), tls.map(TlsSettings::files))
@@ -97,6 +99,9 @@ public record StateProbe(String context, Optional<TlsSettings> tls) implements H
 
     /** A proxy in front of a stopped node answers too, so only an answer with a mode counts. */
     private static Optional<Answer> read(HttpURLConnection connection) throws IOException {
+        if (connection.getResponseCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+            return readRefusal(connection);
+        }
         try (InputStream body = connection.getInputStream()) {
             JsonObject state = Json.parse(body.readNBytes(BYTES_MAX));
             Optional<NodeId> id =
@@ -104,6 +109,18 @@ public record StateProbe(String context, Optional<TlsSettings> tls) implements H
                             .map(NodeId::new);
             return state.text("startup_mode")
                     .map(mode -> new Answer(mode.equals("standalone"), id));
+        }
+    }
+
+    /**
+     * A node that does not trust this machine tells nothing, but its refusal shows that it runs.
+     */
+    private static Optional<Answer> readRefusal(HttpURLConnection connection) throws IOException {
+        try (InputStream body = connection.getErrorStream()) {
+            return Optional.ofNullable(body == null ? null : Json.parse(body.readNBytes(BYTES_MAX)))
+                    .flatMap(refusal -> refusal.object("error"))
+                    .filter(error -> error.text("code", "").equals("unauthenticated"))
+                    .map(_ -> new Answer(/* isStandalone= */ false, Optional.empty()));
         }
     }
 }

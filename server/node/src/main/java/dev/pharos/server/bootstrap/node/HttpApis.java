@@ -294,7 +294,10 @@ public final class HttpApis {
                 Operation.of(
                         "Health",
                         new StateEndpoints(
-                                stateV1, stateV3, health, () -> node.view().recent().self())));
+                                stateV1,
+                                stateV3,
+                                this::healthFor,
+                                () -> node.view().recent().self())));
         return all;
     }
 
@@ -303,7 +306,8 @@ public final class HttpApis {
      * resource that the caller may not read.
      */
     private NodeHealth healthFor(HttpCall call) {
-        return healthShowing(() -> authenticator.findingsFor(call, console.diagnosis));
+        NodeHealth whole = healthShowing(() -> authenticator.findingsFor(call, console.diagnosis));
+        return authenticator.maySeeCauses(call) ? whole : whole.withoutCauses();
     }
 
     private NodeHealth healthShowing(Supplier<List<Diagnosis.Entry>> findings) {

@@ -7,35 +7,35 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses of this node's network interfaces, and the address that it announces. The
- * interfaces are read again after a second, because addresses can change. Thread-safe.
+ * The addresses of this node's network interfaces, and the address that it announces. Addresses can
+ * change, so a lookup has the interfaces read again in the background, at most once a second. The
+ * class is thread-safe, and a lookup never blocks.
  */
 final class OwnAddresses {
     private static final long FRESH_MILLIS = 1_000;
 
     private final NodeRuntime runtime;
     private final Optional<InetAddress> announced;
-    private volatile @Nullable Interfaces interfaces;
-
-    private record Interfaces(Set<InetAddress> addresses, long readMillis) {}
+    private final AtomicLong readMillis;
+    private volatile Set<InetAddress> ofInterfaces = read();
 
     OwnAddresses(NodeRuntime runtime, String announcedHost) {
         this.runtime = runtime;
         this.announced = IpAddressParser.parse(announcedHost).map(InetAddress::ofLiteral);
+        this.readMillis = new AtomicLong(runtime.steadyMillis());
     }
 
     boolean contains(InetAddress address) {
         long now = runtime.steadyMillis();
-        Interfaces known = interfaces;
-        if (known == null || now - known.readMillis() > FRESH_MILLIS) {
-            known = new Interfaces(read(), now);
-            interfaces = known;
+        long last = readMillis.get();
+        if (now - last > FRESH_MILLIS && readMillis.compareAndSet(last, now)) {
+            runtime.tasks().execute(() -> ofInterfaces = read());
         }
-        return known.addresses().contains(address) || announced.filter(address::equals).isPresent();
+        return ofInterfaces.contains(address) || announced.filter(address::equals).isPresent();
     }
 
     private static Set<InetAddress> read() {

@@ -9,10 +9,12 @@ import dev.pharos.server.api.endpoint.Operation.Variant;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.RpcProbe;
 import dev.pharos.server.api.json.Json;
+import dev.pharos.server.bootstrap.cluster.StateProbe;
 import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.bootstrap.node.NodeHttp;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.NodeAddress;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -257,6 +260,41 @@ final class AccessTableTest {
             socket.getOutputStream().write(request.getBytes(UTF_8));
             assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
                     .containsPattern("^HTTP/1.[01] " + status);
+        }
+    }
+
+    @Test
+    void aHiddenFrameRegistersNothing() throws Exception {
+        String beat =
+                "/v1/ns/api/clientBeat?dom=s&beat=%7B%22ip%22:%22127.0.0.1%22,%22port%22:80%7D";
+        try (var node = new RunningNode(Settings.standard())) {
+            assertThat(
+                            node.status(
+                                    "GET",
+                                    beat,
+                                    "User-Agent",
+                                    BROWSER,
+                                    "Accept-Language",
+                                    "en",
+                                    "Upgrade-Insecure-Requests",
+                                    "1"))
+                    .isEqualTo(403);
+            assertThat(node.status("GET", beat)).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void theToolsOfAnUntrustedMachineLearnWhyTheySeeNothing() throws Exception {
+        try (var node =
+                new RunningNode(
+                        Settings.standard().with(SettingKeys.TRUSTED_NETWORKS, "10.0.0.0/8"))) {
+            assertThat(node.answer("GET", "/actuator/health", "", "Pharos-Errors", "coded"))
+                    .startsWith("403")
+                    .contains("pharos.auth.trusted-networks");
+            assertThat(
+                            new StateProbe("/nacos", Optional.empty())
+                                    .ask(new NodeAddress("127.0.0.1", node.assembly().httpPort())))
+                    .isPresent();
         }
     }
 

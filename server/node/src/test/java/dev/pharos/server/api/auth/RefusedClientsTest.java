@@ -97,6 +97,15 @@ final class RefusedClientsTest {
     }
 
     @Test
+    void namesAMissingAccountOnlyForATrustedCaller() {
+        node.answer("PUT", BEAT + "&username=invented&password=pw", "", "X-Real-IP", "203.0.113.9");
+        node.answer("PUT", BEAT + "&username=lost&password=pw", "");
+
+        await().untilAsserted(
+                        () -> assertThat(asAdmin("GET", HEALTH)).contains("(1 in total): lost"));
+    }
+
+    @Test
     void forgetsAMissingPermissionWhenItIsGranted() throws Exception {
         String token = node.user(admin, "ann", "public:*:*", "r");
         assertThat(node.status("PUT", BEAT, "accessToken", token)).isEqualTo(403);

@@ -65,7 +65,7 @@ public final class AccountLog {
     }
 
     /** Returns whether the cluster is being upgraded from a release without accounts. */
-    public boolean isUpgrading() {
+    public boolean awaitsUpgrade() {
         return gate.awaitsUpgrade(FeatureLevel.ACCOUNTS);
     }
 

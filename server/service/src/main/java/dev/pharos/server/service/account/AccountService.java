@@ -79,7 +79,7 @@ public final class AccountService {
 
     /** Returns whether accounts are unavailable because a member still runs an earlier release. */
     public boolean awaitsUpgrade() {
-        return accounts.isUpgrading();
+        return accounts.awaitsUpgrade();
     }
 
     /** Returns whether the cluster has ever had an administrator. */

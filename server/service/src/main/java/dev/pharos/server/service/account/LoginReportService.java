@@ -57,7 +57,7 @@ public record LoginReportService(
             return new LoginReport(
                     mode,
                     report.sinceMillis(),
-                    report.isTruncated(),
+                    report.isTruncated() || refused.isTruncated(),
                     Stream.concat(report.entries().stream(), refused.entries().stream())
                             .filter(
                                     one ->

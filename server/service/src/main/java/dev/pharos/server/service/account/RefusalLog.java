@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * console and the command line are left out, because they show the refusal to a person.
  *
  * <p>The log keeps the {@value #ENTRIES_MAX} entries that were refused last, so strangers cannot
- * fill it for good. The class is thread-safe and never blocks.
+ * fill it permanently. The class is thread-safe and never blocks.
  */
 public final class RefusalLog {
     static final int ENTRIES_MAX = 1_000;
@@ -44,6 +44,7 @@ public final class RefusalLog {
     private final NodeRuntime runtime;
     private final SequencedMap<Key, Seen> entries = new LinkedHashMap<>();
     private final Map<Counter, Long> counters = new HashMap<>();
+    private boolean isTruncated;
 
     private record Key(LoginReport.Client client, String action, String resource) {}
 
@@ -102,6 +103,7 @@ public final class RefusalLog {
                         refusal.cause() == RefusalCause.PERMISSION ? isSolved : () -> false));
         if (entries.size() > ENTRIES_MAX) {
             entries.pollFirstEntry();
+            isTruncated = true;
         }
         var own = new Counter(refusal.cause(), key.client().app(), key.client().ip());
         boolean fits =
@@ -112,6 +114,12 @@ public final class RefusalLog {
 
     synchronized void clear() {
         entries.clear();
+        isTruncated = false;
+    }
+
+    /** Returns whether entries have been dropped since the log was cleared. */
+    synchronized boolean isTruncated() {
+        return isTruncated;
     }
 
     /** Returns the refusals, without those whose missing right has been granted since. */

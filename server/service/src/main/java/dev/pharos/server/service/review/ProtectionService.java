@@ -28,7 +28,7 @@ public record ProtectionService(
     private static final int ROLES_MAX = 50;
     private static final int ROLE_MAX = 128;
 
-    /** Returns the protections of all namespaces. Every user may read them. */
+    /** Returns the protections of the namespaces that the caller may see. */
     public List<Protection> all(Caller caller) {
         Stream<Protection> lost =
                 lost(Safeguard.Kind.PROTECTION)
@@ -41,8 +41,8 @@ public record ProtectionService(
     }
 
     /**
-     * Returns the namespaces in which the syntax of each written content is checked. Every user may
-     * read this list.
+     * Returns the namespaces in which the syntax of each written content is checked, as far as the
+     * caller may see them.
      */
     public List<Namespace> syntaxChecked(Caller caller) {
         return Stream.concat(

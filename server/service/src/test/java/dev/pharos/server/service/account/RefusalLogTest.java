@@ -42,6 +42,7 @@ final class RefusalLogTest {
         refuse("shop\u001b");
 
         assertThat(log.entries()).hasSize(RefusalLog.ENTRIES_MAX);
+        assertThat(log.isTruncated()).isTrue();
         assertThat(log.entries().getFirst().client().app()).isEqualTo("shop?");
         assertThat(log.counts()).hasSize(RefusalLog.COUNTERS_MAX + RefusalCause.values().length);
         assertThat(log.counts().stream().mapToLong(RefusalCause.Count::requests).sum())

@@ -570,9 +570,8 @@ public enum FindingKind {
             OBSERVER,
             "clients ({count} in total) were refused in the last ten minutes, because they lack a"
                     + " login or a permission: {names}",
-            "run `pharos login-report` to see each client with the reason, and give the clients what"
-                    + " they lack.\n"
-                    + "Then run `pharos login-report --clear`. If the clients are strangers, close"
+            "run `pharos login-report` to see each client with the reason, and give each client the missing login or permission.\n"
+                    + "Then run `pharos login-report --clear`. If you do not know the clients, close"
                     + " the ports to them in your firewall"),
     ACCOUNTS_MISSING(
             LOSS_AHEAD,
@@ -838,7 +837,7 @@ public enum FindingKind {
                     + "Pharos serves such a row unless its src_user is nacos_namespace_migrate",
             "check the rows, and set the tenant_id to 'public' for each configuration that you"
                     + " still need.\n"
-                    + "Then set the rows that are still reported aside, which keeps their contents:"
+                    + "Then disable the remaining rows with this statement, which keeps their contents:"
                     + " UPDATE {place} SET data_id = CONCAT(id, ':', group_id, ':', data_id),"
                     + " group_id = '' WHERE id IN ({ids}). To keep a gray release, start"
                     + " it again afterwards"),

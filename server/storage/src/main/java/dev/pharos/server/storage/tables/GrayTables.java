@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,8 +75,7 @@ record GrayTables(TableColumns columns, PublicTenant tenants, IndexHints hints) 
                             case BETA -> "beta_ips";
                             default -> "tag_id";
                         };
-                Set<Long> mirrors = new Nacos33Tables(session, columns).servedMirrors(table);
-                session.each(
+                String sql =
                         "SELECT id, data_id, group_id, tenant_id, content, "
                                 + columns.dataKey(table)
                                 + ", app_name, src_user, src_ip, "
@@ -87,13 +87,8 @@ record GrayTables(TableColumns columns, PublicTenant tenants, IndexHints hints) 
                                 + (where.isEmpty() ? "" : hints.of(table))
                                 + where
                                 + ORDER
-                                + end,
-                        row -> {
-                            if (isServable(row, mirrors)) {
-                                add(found, table, row);
-                            }
-                        },
-                        values);
+                                + end;
+                read(found, table, sql, values);
             }
         }
         Map<ConfigKey, List<GrayRelease>> all = new HashMap<>();
@@ -101,10 +96,40 @@ record GrayTables(TableColumns columns, PublicTenant tenants, IndexHints hints) 
         return all;
     }
 
-    private static boolean isServable(ResultRow row, Set<Long> servedMirrors) throws SQLException {
-        return !row.text(3).isEmpty()
-                && (!PublicTenant.isMirrorOfPublic(row.text(4), row.text(8))
-                        || servedMirrors.contains(row.number(1)));
+    /** Mirror rows are rare, so a second query reads them only if the first query has met one. */
+    private void read(
+            Map<ConfigKey, Map<String, GrayRelease>> found,
+            String table,
+            String sql,
+            Object[] values)
+            throws SQLException {
+        Set<Long> mirrors = new HashSet<>();
+        session.each(
+                sql,
+                row -> {
+                    if (row.text(3).isEmpty()) {
+                        return;
+                    }
+                    if (PublicTenant.isMirrorOfPublic(row.text(4), row.text(8))) {
+                        mirrors.add(row.number(1));
+                    } else {
+                        add(found, table, row);
+                    }
+                },
+                values);
+        if (!mirrors.isEmpty()) {
+            mirrors.retainAll(new Nacos33Tables(session, columns).servedMirrors(table));
+        }
+        if (!mirrors.isEmpty()) {
+            session.each(
+                    sql,
+                    row -> {
+                        if (mirrors.contains(row.number(1))) {
+                            add(found, table, row);
+                        }
+                    },
+                    values);
+        }
     }
 
     private void add(Map<ConfigKey, Map<String, GrayRelease>> found, String table, ResultRow row)

@@ -122,9 +122,9 @@ public record Nacos33Tables(Session session, TableColumns columns) {
 
     /**
      * Returns the ids of the mirror rows that a node serves, because they are the only copy and
-     * nothing shows a deletion. A history that ends with a deletion shows one. So do the tables of
-     * Nacos 3.3: older versions delete a mirror row with its original, and restore a missing
-     * original when they start.
+     * nothing shows a deletion. A row counts as deleted if its last history entry is a deletion. It
+     * also counts as deleted if the database has the tables of Nacos 3.3. Older versions delete a
+     * mirror row with its original, and restore a missing original when they start.
      */
     Set<Long> servedMirrors(String name) throws SQLException {
         Table table =
@@ -153,7 +153,7 @@ public record Nacos33Tables(Session session, TableColumns columns) {
         return all;
     }
 
-    /** Spares the search of the history in nearly all databases. */
+    /** Returns whether any mirror row lacks its original. If not, callers skip the history. */
     private boolean hasLoneMirrors(Table table) throws SQLException {
         return session.hasRows("SELECT 1 FROM " + loneMirrors(table) + " LIMIT 1");
     }

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UTFDataFormatException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -25,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -86,17 +84,17 @@ public record BackupFile(
     public void writeTo(OutputStream to) throws IOException {
         Path state = folder.resolve(StateSnapshotFile.NAME);
         if (new StateSnapshotFile(state).hasLinkPasswords()) {
-            writeCopy(Subjects::isLinkPassword, to);
+            writeWithoutLinkPasswords(to);
         } else {
             write(state, to);
         }
     }
 
-    private void writeCopy(Predicate<ByteBuffer> isLeftOut, OutputStream to) throws IOException {
+    private void writeWithoutLinkPasswords(OutputStream to) throws IOException {
         Path copy = Files.createTempFile("pharos-backup", "");
         try {
             new StateSnapshotFile(folder.resolve(StateSnapshotFile.NAME))
-                    .copyWithout(isLeftOut, copy);
+                    .copyWithout(Subjects::isLinkPassword, copy);
             write(copy, to);
         } finally {
             Files.delete(copy);
