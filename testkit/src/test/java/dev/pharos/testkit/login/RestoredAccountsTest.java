@@ -6,9 +6,12 @@ import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.server.cluster.raft.snapshot.StateSnapshotFile;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.EmbeddedNode;
+import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.NacosDatabase;
 import dev.pharos.testkit.machine.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -17,6 +20,21 @@ import org.junit.jupiter.api.io.TempDir;
 /** Restores a backup over data whose accounts have changed since. */
 final class RestoredAccountsTest {
     @TempDir private Path folder;
+
+    private final Map<String, String> settings = new HashMap<>();
+
+    @Test
+    void doesTheSameWithADatabase() throws Exception {
+        try (MariaDb server =
+                MariaDb.start(Path.of("target", "restored-accounts").toAbsolutePath())) {
+            NacosDatabase.create(server);
+            for (String line : NacosDatabase.properties(server).lines().toList()) {
+                String[] setting = line.split("=", 2);
+                settings.put(setting[0], setting[1]);
+            }
+            revivesNoTokenAndNamesEachAccount();
+        }
+    }
 
     @Test
     void revivesNoTokenAndNamesEachAccount() throws Exception {
@@ -73,7 +91,7 @@ final class RestoredAccountsTest {
     }
 
     private EmbeddedNode start() throws Exception {
-        return EmbeddedNode.start(folder.resolve("data"), FreePorts.forNode(), Map.of());
+        return EmbeddedNode.start(folder.resolve("data"), FreePorts.forNode(), settings);
     }
 
     private String pharos(String command) {

@@ -29,13 +29,10 @@ public final class Restores {
         AccessState state = new AccessState();
         state.restore(kept);
         // A later restore of another backup needs these entries to recognize revoked tokens.
-        List<AuditEntry> known = revocations(backup);
+        long backupMillis =
+                backup.audit().get(backup.lastEntry()).map(AuditEntry::atMillis).orElse(0L);
         for (AuditEntry entry : revocations(previous)) {
-            if (known.stream()
-                    .noneMatch(
-                            one ->
-                                    one.atMillis() == entry.atMillis()
-                                            && one.stored().equals(entry.stored()))) {
+            if (entry.atMillis() > backupMillis) {
                 state.addEntry(entry.atMillis(), entry.author(), entry.stored());
             }
         }

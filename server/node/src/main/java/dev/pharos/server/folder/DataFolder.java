@@ -18,6 +18,7 @@ import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -109,11 +110,16 @@ public final class DataFolder implements AutoCloseable {
         return folder;
     }
 
-    private void keepOthersOut() throws IOException {
-        UserPrincipal user = Files.getOwner(path.resolve(LOCK));
-        List<Path> open = new ArrayList<>(OwnerOnly.restrict(path, user));
-        if (Files.isSymbolicLink(log()) && Files.isDirectory(log())) {
-            open.addAll(OwnerOnly.restrict(log().toRealPath(), user));
+    private void keepOthersOut() {
+        List<Path> open = new ArrayList<>();
+        try {
+            UserPrincipal user = Files.getOwner(path.resolve(LOCK));
+            open.addAll(OwnerOnly.restrict(path, user));
+            if (Files.isSymbolicLink(log()) && Files.isDirectory(log())) {
+                open.addAll(OwnerOnly.restrict(log().toRealPath(), user));
+            }
+        } catch (IOException | UncheckedIOException _) {
+            open.add(path);
         }
         if (!open.isEmpty()) {
             LoggerFactory.getLogger(DataFolder.class)
