@@ -1,9 +1,14 @@
 package dev.pharos.testkit.cluster;
 
 import dev.pharos.server.folder.DataFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.http.HttpRequest;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -29,6 +34,7 @@ public final class OperatorLogin {
                             "(POST|PUT|DELETE) .*/v[12]/core/cluster/.*",
                             ".*/actuator/health"));
 
+    private static final String MOVER = "mover";
     private static final Pattern CREDENTIALS = Pattern.compile("[?&](accessToken|username)=");
     private static final Map<String, Path> DATA_FOLDERS = new ConcurrentHashMap<>();
 
@@ -42,6 +48,32 @@ public final class OperatorLogin {
     /** Returns the token of the node at {@code ip:port}, or empty if the node is unknown. */
     public static Optional<String> token(String address) {
         return Optional.ofNullable(DATA_FOLDERS.get(address)).flatMap(DataFolder::operatorToken);
+    }
+
+    /** Returns the data folder of a node, with which the {@code pharos} command logs in. */
+    public static String dataFolder(String address) {
+        return Objects.requireNonNull(DATA_FOLDERS.get(address), address).toString();
+    }
+
+    /**
+     * Creates an administrator on a node, and returns the options with which a link or {@code
+     * pharos migrate} logs in there.
+     */
+    public static List<String> optionsFor(String address) {
+        Path data = Path.of(dataFolder(address));
+        Path file = data.resolve("password-of-" + MOVER);
+        if (!Files.exists(file)) {
+            Cli.Result added = Cli.run("user", "add", MOVER, "--admin", "--data", data.toString());
+            if (added.status() != 0) {
+                throw new AssertionError(added.text());
+            }
+            try {
+                Files.writeString(file, added.text().substring(added.text().lastIndexOf(' ') + 1));
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+        }
+        return List.of("--user", MOVER, "--password-file", file.toString());
     }
 
     /** Returns whether a request in the API v1 or v2 is an operator's work. */

@@ -1,10 +1,13 @@
 package dev.pharos.testkit.client;
 
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the fuzzy watch of nacos-client 3.1 at a cluster in which other nodes are changed. */
@@ -20,7 +23,7 @@ final class PatternWatchClientIT {
             cluster.nodes().forEach(PatternWatchClientIT::warm);
             NodeProcess home = cluster.nodes().getFirst();
             NodeProcess other = cluster.nodes().getLast();
-            try (ClientProcess watcher = client("watcher", home);
+            try (ClientProcess watcher = loggedInClient("watcher", home);
                     ClientProcess provider = client("provider", other)) {
                 provider.call("register", ClientScenario.instance("shop-a", "20.18.7.1"));
                 provider.publish("shop-a.yaml", "one");
@@ -61,6 +64,25 @@ final class PatternWatchClientIT {
         try (Curl curl = new Curl(node.address())) {
             ClientFixture.warm(curl);
         }
+    }
+
+    /** A fuzzy watch of configurations needs a login. An API token serves as the password. */
+    private static ClientProcess loggedInClient(String name, NodeProcess node) {
+        String data = OperatorLogin.dataFolder(node.address());
+        String created =
+                Cli.run("token", "create", name, "--role", "ROLE_ADMIN", "--data", data).text();
+        Map<String, String> properties =
+                Map.of(
+                        "serverAddr",
+                        node.address(),
+                        "username",
+                        name,
+                        "password",
+                        created.substring(created.lastIndexOf(' ') + 1));
+        return ClientProcess.start(
+                        ClientRelease.NACOS_3_1,
+                        new ClientWorkspace(name, FOLDER.resolve(name), properties))
+                .open();
     }
 
     private static ClientProcess client(String name, NodeProcess node) {

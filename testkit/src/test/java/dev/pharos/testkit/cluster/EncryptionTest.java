@@ -65,7 +65,13 @@ final class EncryptionTest {
             assertThat(filesWithSecret(node)).isEmpty();
 
             Path backup = folder.resolve("backup");
-            assertThat(Cli.run("backup", backup.toString(), "--server", node.address()).status())
+            assertThat(
+                            Cli.run(
+                                            "backup",
+                                            backup.toString(),
+                                            "--data",
+                                            OperatorLogin.dataFolder(node.address()))
+                                    .status())
                     .isZero();
             assertThat(hasSecret(backup)).isFalse();
 

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/**
- * Calls the routes for the node's own machine directly, and through proxies that add no headers.
- */
+/** Asks for a backup from the node's own machine, and through proxies that add no headers. */
 @ResourceLock("cut cables")
 final class SidecarFaultIT {
     /**
@@ -40,21 +38,16 @@ final class SidecarFaultIT {
     private static final String BACKUP = "/nacos/v1/pharos/backup";
     private static final String LOOPBACK = "127.0.0.1";
 
-    /** Runs the node as a container does, in which the processes of a sidecar are invisible. */
-    private static final List<String> CONTAINER =
-            List.of("unshare", "--pid", "--kill-child", "--mount-proc");
-
     @TempDir private Path folder;
 
     @Test
-    void servesLocalScriptsButNoCallerBehindASidecar() throws Exception {
+    void aBackupNeedsALoginFromEveryAddress() throws Exception {
         Tools.require("curl");
         Tools.require("python3");
         assumeThat(NodeNetwork.possible()).as("network namespaces are available").isTrue();
         try (NodeNetwork network = NodeNetwork.of(1)) {
             List<String> machine = network.inside(0);
             check(network, machine, folder.resolve("plain"));
-            check(network, joined(machine, CONTAINER), folder.resolve("container"));
         }
     }
 
@@ -64,11 +57,8 @@ final class SidecarFaultIT {
         List<String> machine = network.inside(0);
         var site = new NodeProcess.Site(own, 8848, before, List.of());
         try (NodeProcess _ = NodeProcess.launch(ServerBuild.current(), folder, site, List.of())) {
-            await().until(() -> status(machine, LOOPBACK + ":8848" + BACKUP), "200"::equals);
-            assertThat(status(machine, own + ":8848" + BACKUP)).isEqualTo("200");
-            List<String> otherUser = joined(machine, List.of("setpriv", "--reuid=1000"));
-            assertThat(status(otherUser, LOOPBACK + ":8848" + BACKUP)).isEqualTo("200");
-            assertThat(status(List.of(), own + ":8848" + BACKUP)).isEqualTo("403");
+            await().until(() -> status(machine, LOOPBACK + ":8848" + BACKUP), "403"::equals);
+            assertThat(status(machine, own + ":8848" + BACKUP)).isEqualTo("403");
 
             for (List<String> relay :
                     List.of(
@@ -84,7 +74,9 @@ final class SidecarFaultIT {
             assertThat(relayed(network, relay, "/nacos/v1/pharos/database/accept-loss"))
                     .isEqualTo("403");
             String token = Files.readString(folder.resolve("data/operator-token")).strip();
-            assertThat(relayed(network, relay, BACKUP + "?accessToken=" + token)).isEqualTo("200");
+            String loggedIn = BACKUP + "?accessToken=" + token;
+            await().until(() -> status(List.of(), own + ":8848" + loggedIn), "200"::equals);
+            assertThat(relayed(network, relay, loggedIn)).isEqualTo("200");
         }
     }
 

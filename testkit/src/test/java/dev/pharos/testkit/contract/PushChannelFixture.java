@@ -1,5 +1,6 @@
 package dev.pharos.testkit.contract;
 
+import dev.pharos.core.access.AccessState;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.lock.LockState;
@@ -126,7 +127,9 @@ final class PushChannelFixture implements AutoCloseable {
                         naming,
                         configStateMachine,
                         SubjectMachine.of(
-                                runtime, StateSettings.STANDARD, List.of(LockState.SUBJECT)));
+                                runtime,
+                                StateSettings.STANDARD,
+                                List.of(LockState.SUBJECT, AccessState.SUBJECT)));
         CommandLog log = new DirectCommandLog(state);
         NamingValidator validator = new NamingValidator(1024);
         NamingWriter writer =

@@ -3,6 +3,7 @@ package dev.pharos.testkit.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import dev.pharos.testkit.cluster.RaftRoles;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
 import java.io.IOException;
@@ -14,6 +15,10 @@ import java.util.Map;
  * @param address as the nodes show it
  */
 record UnpackedNode(UnpackedDistribution home, String address, Curl curl) {
+    UnpackedNode {
+        OperatorLogin.register(address, home.folder().resolve("data"));
+    }
+
     void start() throws IOException, InterruptedException {
         start(Map.of());
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,18 +23,18 @@ final class DiagnosisFaultIT {
                         HOME.resolve("cluster"), 3, "--set=nacos.core.auth.admin.enabled=false")) {
             NodeProcess last = cluster.nodes().getFirst();
             try (NodeProcess other = NodeProcess.start(HOME.resolve("other"))) {
-                await().until(
-                                () ->
-                                        run(
-                                                        last,
-                                                        "link",
-                                                        "add",
-                                                        "old",
-                                                        "--to",
-                                                        other.address(),
-                                                        "--apply")
-                                                .status(),
-                                seen -> seen == 0);
+                String[] add =
+                        Stream.concat(
+                                        Stream.of(
+                                                "link",
+                                                "add",
+                                                "old",
+                                                "--to",
+                                                other.address(),
+                                                "--apply"),
+                                        OperatorLogin.optionsFor(other.address()).stream())
+                                .toArray(String[]::new);
+                await().until(() -> run(last, add).status(), seen -> seen == 0);
             }
             await().untilAsserted(
                             () -> {

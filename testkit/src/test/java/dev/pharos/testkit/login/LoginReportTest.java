@@ -28,14 +28,7 @@ final class LoginReportTest {
 
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
-        site =
-                LoginSite.start(
-                        folder,
-                        Map.of(
-                                "pharos.auth.report-only",
-                                "true",
-                                "nacos.core.auth.admin.enabled",
-                                "false"));
+        site = LoginSite.start(folder, Map.of("pharos.auth.report-only", "true"));
     }
 
     @AfterEach
@@ -47,11 +40,11 @@ final class LoginReportTest {
     void listsEachMissingRightUntilItIsGranted() {
         String secret = site.createToken("shop", "apps", "");
         assertThat(Stream.of("", "invalid", secret).map(site::publish)).containsOnly("true");
-        site.curl.ask("GET", "/v1/console/namespaces", "app", "browser");
+        site.send("", "GET", "/v1/console/namespaces", "app", "browser");
         site.send(secret, "GET", "/v1/ns/service/list", "pageNo", "1", "pageSize", "1");
         site.send(secret, "POST", "/v1/cs/configs/listener", "Listening-Configs", "heard\2G\2\1");
 
-        Cli.Result listed = site.cli("login-report");
+        Cli.Result listed = site.cliAsOperator("login-report");
         assertThat(listed.status()).isOne();
         assertThat(listed.text())
                 .containsPattern("w public:G:config/a .*no login")
@@ -61,12 +54,12 @@ final class LoginReportTest {
                 .contains("r public:*:naming/*", "r public:G:config/heard");
 
         site.grant("apps", "rw");
-        assertThat(site.cli("login-report").text())
+        assertThat(site.cliAsOperator("login-report").text())
                 .contains("no login")
                 .doesNotContain("token:shop");
-        assertThat(site.cli("login-report --clear").status()).isZero();
+        assertThat(site.cliAsOperator("login-report --clear").status()).isZero();
         site.publish(secret);
-        assertThat(site.cli("login-report").status()).isZero();
+        assertThat(site.cliAsOperator("login-report").status()).isZero();
         site.send(
                 secret,
                 "POST",
@@ -75,22 +68,22 @@ final class LoginReportTest {
                 "x",
                 "namespaceName",
                 "x");
-        assertThat(site.cli("login-report").text()).contains("admin ");
+        assertThat(site.cliAsOperator("login-report").text()).contains("admin ");
     }
 
     @Test
     void keepsASilentClientWhileItIsConnected() {
         try (GrpcTestClient client = site.connect("AUTH_DISABLED")) {
             assertThat(LoginSite.subscribe(client)).contains("\"resultCode\":200");
-            assertThat(site.cli("login-report --clear").text())
+            assertThat(site.cliAsOperator("login-report --clear").text())
                     .containsPattern("127.0.0.7 .* r public:G:naming/orders +connected .*no login");
             client.useToken(site.createToken("shop", "apps", ""));
             client.ask("SubscribeServiceRequest", LoginSite.SERVICE.replace("orders", "other"));
-            assertThat(site.cli("login-report --clear").text())
-                    .containsPattern("naming/orders +connected +token:shop")
+            assertThat(site.cliAsOperator("login-report --clear").text())
+                    .containsPattern("naming/orders +connected +0 +token:shop")
                     .doesNotContain("no login");
         }
-        await().until(() -> site.cli("login-report --clear").status(), seen -> seen == 0);
+        await().until(() -> site.cliAsOperator("login-report --clear").status(), seen -> seen == 0);
     }
 
     @Test
@@ -107,7 +100,7 @@ final class LoginReportTest {
                         .header("Long-Pulling-Timeout", "1")
                         .header("Long-Pulling-Timeout-No-Hangup", "true")
                         .POST(HttpRequest.BodyPublishers.ofString("Listening-Configs=" + lines)));
-        JsonObject report = Json.parse(site.cli("login-report --json").text());
+        JsonObject report = Json.parse(site.cliAsOperator("login-report --json").text());
         assertThat(report.objects("entries")).hasSizeBetween(4_999, 5_000);
         assertThat(report.flag("complete", true)).isFalse();
     }

@@ -218,6 +218,11 @@ public final class LoginSite implements AutoCloseable {
         return Cli.run((line + " --server " + node.address()).split(" ", -1));
     }
 
+    /** Runs a command that logs in with the token in the data folder. */
+    Cli.Result cliAsOperator(String line) {
+        return Cli.run((line + " --data " + data).split(" ", -1));
+    }
+
     static JsonObject data(String body) {
         return Json.parse(body).object("data").orElseThrow();
     }

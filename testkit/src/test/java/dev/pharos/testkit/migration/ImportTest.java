@@ -9,6 +9,7 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,7 +53,14 @@ final class ImportTest {
     }
 
     private static Cli.Result load(String from, String... options) {
-        String[] words = {"migrate", "import", "--nacos", from, "--server", target.address()};
+        String[] words = {
+            "migrate",
+            "import",
+            "--nacos",
+            from,
+            "--data",
+            OperatorLogin.dataFolder(target.address())
+        };
         String[] all = new String[words.length + options.length];
         System.arraycopy(words, 0, all, 0, words.length);
         System.arraycopy(options, 0, all, words.length, options.length);
@@ -102,13 +110,8 @@ final class ImportTest {
             Path password = Files.writeString(folder.resolve("password"), "secret-word\n");
             there.ask("POST", "/v1/auth/users/admin", "password", "secret-word");
 
-            Cli.Result first =
-                    load(
-                            source.address(),
-                            "--user",
-                            "nacos",
-                            "--password-file",
-                            password.toString());
+            String[] login = {"--user=nacos", "--password-file=" + password};
+            Cli.Result first = load(source.address(), login);
             assertThat(first.status()).as(first.text()).isZero();
             assertThat(here.read("G", "kept", "tenant", "dev")).isEqualTo("1");
             assertThat(here.read("G", "full", "tenant", "")).isEqualTo("a: 1 订单 \uD83D\uDE00\r\n");
@@ -124,7 +127,7 @@ final class ImportTest {
             there.publish("G", "kept", "2", "tenant", "dev");
             there.publish("G", "changed", "2", "tenant", "dev");
             here.publish("G", "kept", "mine", "tenant", "dev");
-            Cli.Result second = load(source.address());
+            Cli.Result second = load(source.address(), login);
             assertThat(second.status()).as(second.text()).isEqualTo(1);
             assertThat(second.text()).contains("dev/G/kept", "--overwrite");
             assertThat(here.read("G", "kept", "tenant", "dev")).isEqualTo("mine");
@@ -136,14 +139,16 @@ final class ImportTest {
                             "compare",
                             "--nacos",
                             source.address(),
-                            "--server",
-                            target.address());
+                            login[0],
+                            login[1],
+                            "--data",
+                            OperatorLogin.dataFolder(target.address()));
             assertThat(compared.status()).as(compared.text()).isEqualTo(1);
             assertThat(compared.text())
                     .contains("dev/G/kept", "content differs")
                     .doesNotContain("dev/G/changed", "G/full");
 
-            Cli.Result third = load(source.address(), "--overwrite", "--json");
+            Cli.Result third = load(source.address(), login[0], login[1], "--overwrite", "--json");
             assertThat(third.status()).as(third.text()).isZero();
             assertThat(third.text())
                     .contains(
@@ -320,8 +325,8 @@ final class ImportTest {
                                 "compare",
                                 "--nacos",
                                 "127.0.0.1:" + nacos.getAddress().getPort(),
-                                "--server",
-                                node.address());
+                                "--data",
+                                OperatorLogin.dataFolder(node.address()));
 
                 assertThat(compared.status()).as(compared.text()).isEqualTo(1);
                 assertThat(compared.text())
@@ -346,6 +351,8 @@ final class ImportTest {
                                     URI.create("http://" + node.address() + target)
                                             .toURL()
                                             .openConnection();
+                    passed.setRequestProperty(
+                            "accessToken", OperatorLogin.token(node.address()).orElseThrow());
                     int status = passed.getResponseCode();
                     boolean isStale =
                             target.contains("dataId=stale") && !target.matches(".*(show|beta)=.*");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.api.http.Forms;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue;
 import dev.pharos.testkit.golden.json.JsonValue.Members;
@@ -59,7 +60,9 @@ record Api(int port, Queue<String> acknowledged) {
 
     /** Returns the health of the node, with its findings. */
     String health() {
-        return get("/actuator/health").sendOnce().text();
+        Request request = get("/actuator/health");
+        OperatorLogin.token("127.0.0.1:" + port).ifPresent(request::asUser);
+        return request.sendOnce().text();
     }
 
     /** Returns the token of a user. Fails: if the password is wrong. */

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.EmbeddedNode;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import dev.pharos.testkit.cluster.TestHttp;
 import dev.pharos.testkit.machine.FreePorts;
 import java.io.ByteArrayOutputStream;
@@ -97,7 +98,7 @@ final class OversizeConfigTest {
     }
 
     private String doctor() {
-        return Cli.run("doctor", "--server", "127.0.0.1:" + port).text();
+        return Cli.run("doctor", "--data", OperatorLogin.dataFolder("127.0.0.1:" + port)).text();
     }
 
     private String publish(String content) throws Exception {

@@ -88,7 +88,7 @@ record GrayTables(TableColumns columns, PublicTenant tenants, IndexHints hints) 
                                 + where
                                 + ORDER
                                 + end;
-                read(found, table, sql, values);
+                read(session, found, table, sql, values);
             }
         }
         Map<ConfigKey, List<GrayRelease>> all = new HashMap<>();
@@ -98,6 +98,7 @@ record GrayTables(TableColumns columns, PublicTenant tenants, IndexHints hints) 
 
     /** Mirror rows are rare, so a second query reads them only if the first query has met one. */
     private void read(
+            Session session,
             Map<ConfigKey, Map<String, GrayRelease>> found,
             String table,
             String sql,
