@@ -18,6 +18,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.pharos.core.model.Catalogue;
 import dev.pharos.core.model.Language;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -186,6 +187,9 @@ final class CodeRules {
     static ArchRule constantStaticFields() {
         return fields().that()
                 .areStatic()
+                // All tests of a JVM share the list of the nodes that they have started.
+                .and()
+                .areNotDeclaredIn(OperatorLogin.class)
                 .should()
                 .beFinal()
                 .andShould(not(beMutable()))

@@ -63,7 +63,8 @@ final class ChineseOperationsTest {
         assertThat(run("user remove bob")).containsExactly("已删除用户 bob");
         assertThat(run("user remove bob")).containsExactly("pharos: 用户 bob 不存在");
         assertThat(run("token create deploy --role pipelines"))
-                .contains("pharos: 警告：角色 pipelines 还没有任何权限；请在控制台的“权限控制”页面授权");
+                .contains(
+                        "pharos: 警告：角色 pipelines 还没有任何权限；请用 pharos permission grant 或在控制台的“权限控制”页面授权");
         assertThat(run("token list"))
                 .containsExactly("令牌 角色 过期时间 最近使用 来源", "deploy pipelines 永不过期 从未使用");
         assertThat(run("token revoke deploy")).containsExactly("已吊销令牌 deploy");
@@ -103,16 +104,17 @@ final class ChineseOperationsTest {
 
             assertThat(run("link status"))
                     .containsExactly("本集群还没有同步任务；可用 pharos link add NAME --to HOST:PORT 添加");
-            assertThat(run("link add old --protocol http --to", other.base()))
+            assertThat(run("link add old --protocol http --to", other.asOtherSide()))
                     .contains("同步任务将从 old 复制到本集群：0 个服务的 0 个实例，以及 1 个配置", " 配置 public/g/a.yaml");
-            assertThat(run("migrate compare --nacos", other.base())).contains("共 1 个配置，1 处差异");
-            assertThat(run("migrate compare --json --nacos", other.base()))
+            assertThat(run("migrate compare --nacos", other.asOtherSide()))
+                    .contains("共 1 个配置，1 处差异");
+            assertThat(run("migrate compare --json --nacos", other.asOtherSide()))
                     .singleElement()
                     .asString()
                     .contains("\"difference\":\"content only there\"");
-            assertThat(run("migrate import --nacos", other.base()))
+            assertThat(run("migrate import --nacos", other.asOtherSide()))
                     .contains(" 新增 更新 未变 保留 失败", "配置 1 0 0 0 0");
-            assertThat(run("migrate import --json --nacos", other.base()))
+            assertThat(run("migrate import --json --nacos", other.asOtherSide()))
                     .singleElement()
                     .asString()
                     .contains("\"grayReleases\":{\"added\":0,");
@@ -122,7 +124,7 @@ final class ChineseOperationsTest {
     @Test
     void showsTheStatusOfALink(@TempDir Path otherFolder) throws Exception {
         try (CliNode other = new CliNode(otherFolder)) {
-            assertThat(run("link add old --apply --protocol http --to", other.base()))
+            assertThat(run("link add old --apply --protocol http --to", other.asOtherSide()))
                     .containsExactly("已添加同步任务 old；可用 pharos link status 查看进度");
             await().untilAsserted(
                             () ->
@@ -168,7 +170,10 @@ final class ChineseOperationsTest {
     /** Runs a command in Chinese as the administrator. */
     private List<String> run(String command, Object... more) {
         List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
-        List.of(more).forEach(word -> words.add(word.toString()));
+        for (Object one : more) {
+            (one instanceof List<?> several ? several : List.of(one))
+                    .forEach(word -> words.add(word.toString()));
+        }
         return runIn(Language.CHINESE, words, "--data=" + folder.resolve("admin"));
     }
 

@@ -26,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,11 +45,12 @@ final class CliMainTest {
     @TempDir private Path folder;
     private List<AutoCloseable> closing = List.of();
     private String server = "";
+    private String asOperator = "";
 
     private record ProcessResult(int status, String out, String err) {}
 
     @BeforeAll
-    void startANode() throws Exception {
+    void startANode(@TempDir Path shared) throws Exception {
         Findings findings = new FindingRegistry();
         findings.report(FindingKind.CONSOLE_PORT.at("8080").with("reason", "it is taken"));
         NodeAssembly node =
@@ -60,8 +60,10 @@ final class CliMainTest {
                         InMemoryStorage.components(
                                 InMemoryStorage.components().storageFactory(),
                                 findings,
-                                Optional.empty()));
-        closing = List.of(node, runtime);
+                                InMemoryStorage.components().operator()));
+        var login = new OperatorFolder(shared, node.httpPort());
+        closing = List.of(login, node, runtime);
+        asOperator = login.option();
         server = "127.0.0.1:" + node.httpPort();
         NodeClient client = NodeClient.forAddress(server);
         client.send(
@@ -467,7 +469,7 @@ final class CliMainTest {
         }
         Files.writeString(data.resolve("pharos.lock"), "pid 1, killed\nasked at " + url + "\n");
         assertThat(run("status", "--data", data.toString()).status()).isEqualTo(3);
-        assertThat(runAtServer("status", "--data", data.toString()))
+        assertThat(run("status", "--server", server, "--data", data.toString()))
                 .isEqualTo(
                         new ProcessResult(
                                 2, "", "pharos: --server and --data cannot be used together\n"));
@@ -566,9 +568,7 @@ final class CliMainTest {
     }
 
     private ProcessResult runAtServer(String... words) {
-        return run(
-                Stream.concat(Stream.of(words), Stream.of("--server", server))
-                        .toArray(String[]::new));
+        return run(Stream.concat(Stream.of(words), Stream.of(asOperator)).toArray(String[]::new));
     }
 
     private static ProcessResult run(String... words) {

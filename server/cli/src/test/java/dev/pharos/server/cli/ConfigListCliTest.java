@@ -22,7 +22,7 @@ final class ConfigListCliTest {
             at.publish("", "g", "removed", "some", "tag", "canary");
             at.running().ask("DELETE", "/v1/cs/configs?dataId=removed&group=g", "");
 
-            CliNode.Result list = CliNode.run("config list --server %", at.base()).exits(0);
+            CliNode.Result list = at.as("ann", "config list").exits(0);
             assertThat(list.out())
                     .containsPattern("(?m)plain +text +3$")
                     .containsPattern("tried +text +3 +tag_canary")

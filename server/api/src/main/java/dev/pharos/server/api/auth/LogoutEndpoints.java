@@ -3,13 +3,13 @@ package dev.pharos.server.api.auth;
 import static dev.pharos.server.api.endpoint.Access.ANYONE;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.AccessTokens;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.response.Results;
-import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.service.account.TokenVerifier;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -31,7 +31,8 @@ public record LogoutEndpoints(TokenVerifier tokens) implements Endpoints {
     private CompletionStage<HttpResponse> logOut(Request request) {
         String token =
                 AccessTokens.of(request.call())
-                        .orElseThrow(() -> new FaultException(LoginService.NO_LOGIN));
+                        .orElseThrow(
+                                () -> FaultException.unauthenticated(new Phrase("log in first")));
         return tokens.logOut(request.caller(), token).thenApply(_ -> Results.ok());
     }
 }

@@ -6,7 +6,6 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.endpoint.AccessTable.LoginNeed;
 import dev.pharos.server.api.json.Json;
-import dev.pharos.server.auth.TokenSigner;
 import dev.pharos.server.service.MissingRights;
 import dev.pharos.server.service.Refusal;
 import dev.pharos.server.service.account.LoginService;
@@ -21,6 +20,9 @@ import java.util.function.Consumer;
 /** Records the requests that fail for lack of a valid login, over HTTP and gRPC. Thread-safe. */
 public record LoginRefusals(LoginService logins, Consumer<Refusal> log) {
     private static final int JWT_PARTS = 3;
+
+    /** The start of a token with a shared key, <code>{"alg":"HS</code>, in Base64. */
+    private static final String OWN_HEADER = "eyJhbGciOiJIU";
 
     /**
      * Records a request whose login check has failed, and returns the exception for its caller.
@@ -61,7 +63,7 @@ public record LoginRefusals(LoginService logins, Consumer<Refusal> log) {
      */
     public static Optional<String> claimedAccount(String token) {
         String[] parts = token.split("\\.", -1);
-        if (parts.length != JWT_PARTS || TokenSigner.isForeign(token)) {
+        if (parts.length != JWT_PARTS || !token.startsWith(OWN_HEADER)) {
             return Optional.empty();
         }
         try {

@@ -21,6 +21,7 @@ import dev.pharos.server.bootstrap.node.NodeComponents;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.OperatorFolder;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.fixtures.InMemoryHistoryStore;
@@ -40,6 +41,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +53,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Webhooks from the command line to the receiver, at one node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -65,6 +68,7 @@ final class WebhookCliTest {
     private final NodeComponents components = InMemoryStorage.components(() -> storage);
     private final NodeAssembly node;
     private final NodeClient client;
+    private final OperatorFolder login;
 
     private record Result(int status, String text) {}
 
@@ -79,21 +83,23 @@ final class WebhookCliTest {
         }
     }
 
-    WebhookCliTest() throws Exception {
+    WebhookCliTest(@TempDir Path folder) throws Exception {
         Settings settings =
                 Settings.standard()
-                        .with(SettingKeys.AUTH_ADMIN, false)
-                        .with(SettingKeys.AUTH_CONSOLE, false)
                         .with(SettingKeys.WEBHOOK_NETWORKS, "127.0.0.1")
                         .with(SettingKeys.WEBHOOK_CONSOLE_URL, "https://pharos.invalid/nacos/")
                         .with(SettingKeys.WEBHOOK_SERVICE_DELAY, Duration.ofSeconds(1))
                         .with(SettingKeys.RESTART_GRACE, Duration.ofSeconds(1));
         node = LocalNode.start(clock, settings, components);
-        client = NodeClient.forAddress("127.0.0.1:" + node.httpPort());
+        client =
+                NodeClient.forAddress("127.0.0.1:" + node.httpPort())
+                        .withToken(InMemoryStorage.OPERATOR_TOKEN);
+        login = new OperatorFolder(folder, node.httpPort());
     }
 
     @AfterAll
-    void stop() {
+    void stop() throws Exception {
+        login.close();
         node.close();
         runtime.close();
     }
@@ -324,7 +330,7 @@ final class WebhookCliTest {
         PrintWriter out = new PrintWriter(text, true);
         List<String> all = new ArrayList<>(List.of("webhook"));
         all.addAll(List.of(words));
-        all.addAll(List.of("--server", "127.0.0.1:" + node.httpPort()));
+        all.add(login.option());
         int status = CliMain.run(Language.ENGLISH, out, out, all.toArray(String[]::new));
         return new Result(status, text.toString().strip());
     }

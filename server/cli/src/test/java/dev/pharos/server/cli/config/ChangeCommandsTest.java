@@ -189,7 +189,7 @@ final class ChangeCommandsTest {
                                 .exits(0)
                                 .err())
                 .as("without a login")
-                .contains(warning);
+                .contains("cannot check whether gray releases exist", "PHAROS_USER");
         Path root = folder.resolve("held-git");
         ann("config pull % --namespace held", root).exits(0);
         assertThat(ann("config sync %", root).exits(0).err()).contains(warning);

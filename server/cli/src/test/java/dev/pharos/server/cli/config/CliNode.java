@@ -105,6 +105,12 @@ public final class CliNode implements AutoCloseable {
         return "http://127.0.0.1:" + node.assembly().httpPort() + "/nacos";
     }
 
+    /** Returns the address and the login with which a link or a migration reads this node. */
+    public List<String> asOtherSide() throws IOException {
+        Path password = Files.writeString(folder.resolve("password"), "s3cret ä");
+        return List.of(base(), "--user=nacos", "--password-file=" + password);
+    }
+
     /** Publishes as a client does; {@code more} has names and values of other parameters. */
     public void publish(
             String namespace, String group, String dataId, String content, String... more)

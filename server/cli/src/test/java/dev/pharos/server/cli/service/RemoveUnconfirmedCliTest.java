@@ -8,25 +8,30 @@ import dev.pharos.server.api.auth.RunningNode;
 import dev.pharos.server.api.grpc.RpcProbe;
 import dev.pharos.server.api.grpc.TcpRelay;
 import dev.pharos.server.cli.CliMain;
-import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.cli.OperatorFolder;
 import dev.pharos.server.settings.Settings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the operator's commands after a proxy has dropped three living providers. */
 final class RemoveUnconfirmedCliTest {
     private static final String BROKE = "connections of providers have broken";
 
     private final RunningNode node;
+    private final OperatorFolder login;
     private final List<AutoCloseable> opened = new ArrayList<>();
 
-    RemoveUnconfirmedCliTest() throws Exception {
-        node = new RunningNode(Settings.standard().with(SettingKeys.AUTH_ADMIN, false));
+    RemoveUnconfirmedCliTest(@TempDir Path folder) throws Exception {
+        node = new RunningNode(Settings.standard()).asOperator();
+        login = new OperatorFolder(folder, node.assembly().httpPort());
+        opened.add(login);
     }
 
     @AfterEach
@@ -108,7 +113,7 @@ final class RemoveUnconfirmedCliTest {
         PrintWriter out = new PrintWriter(text);
         List<String> line = new ArrayList<>(List.of("service"));
         line.addAll(List.of(words));
-        line.addAll(List.of("--server", "127.0.0.1:" + node.assembly().httpPort()));
+        line.add(login.option());
         int status = CliMain.run(Language.ENGLISH, out, out, line.toArray(String[]::new));
         return status + " " + text.toString().strip();
     }

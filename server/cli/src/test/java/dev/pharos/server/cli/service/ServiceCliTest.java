@@ -8,19 +8,21 @@ import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.bootstrap.node.LocalNode;
 import dev.pharos.server.bootstrap.node.NodeAssembly;
 import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.OperatorFolder;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.runtime.SystemRuntime;
-import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Events, the search by address, and the lists of the console, at one node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -29,17 +31,16 @@ final class ServiceCliTest {
     private final NodeAssembly node;
     private final String server;
     private final NodeClient client;
+    private final OperatorFolder login;
 
     private record Result(int status, String out, String err) {}
 
-    ServiceCliTest() throws Exception {
-        Settings open =
-                Settings.standard()
-                        .with(SettingKeys.AUTH_ADMIN, false)
-                        .with(SettingKeys.AUTH_CONSOLE, false);
+    ServiceCliTest(@TempDir Path folder) throws Exception {
+        Settings open = Settings.standard();
         node = LocalNode.start(runtime, open, InMemoryStorage.components());
         server = "127.0.0.1:" + node.httpPort();
-        client = NodeClient.forAddress(server);
+        client = NodeClient.forAddress(server).withToken(InMemoryStorage.OPERATOR_TOKEN);
+        login = new OperatorFolder(folder, node.httpPort());
         register("orders", "127.0.1.10", "weight", "1");
         register("orders", "127.0.1.2", "enabled", "false");
         register("orders", "127.0.1.1", "weight", "5");
@@ -51,7 +52,7 @@ final class ServiceCliTest {
         String lasting = "preserved.heart.beat.timeout=3600000,preserved.ip.delete.timeout=3600000";
         client.send(
                 "/v1/ns/instance",
-                service.equals("carts") ? Map.of("X-Forwarded-For", "192.0.2.7") : Map.of(),
+                service.equals("carts") ? Map.of("X-Forwarded-For", "10.2.0.7") : Map.of(),
                 Map.of(
                         "serviceName",
                         service,
@@ -74,7 +75,8 @@ final class ServiceCliTest {
     }
 
     @AfterAll
-    void stop() {
+    void stop() throws Exception {
+        login.close();
         node.close();
         runtime.close();
     }
@@ -108,7 +110,7 @@ final class ServiceCliTest {
 
     @Test
     void namesTheCallerBehindAProxy() {
-        assertThat(run("history", "carts").out()).contains("request from 192.0.2.7");
+        assertThat(run("history", "carts").out()).contains("request from 10.2.0.7");
     }
 
     @Test
@@ -192,7 +194,7 @@ final class ServiceCliTest {
         StringWriter err = new StringWriter();
         List<String> line = new ArrayList<>(List.of("service"));
         line.addAll(List.of(words));
-        line.addAll(List.of("--server", server));
+        line.add(login.option());
         int status =
                 CliMain.run(
                         Language.ENGLISH,

@@ -41,10 +41,19 @@ final class OwnAddresses {
     private static Set<InetAddress> read() {
         try {
             return NetworkInterface.networkInterfaces()
+                    .filter(OwnAddresses::leadsOutside)
                     .flatMap(NetworkInterface::inetAddresses)
                     .collect(Collectors.toSet());
         } catch (SocketException _) {
             return Set.of();
         }
+    }
+
+    /**
+     * Leaves out the loopback device. Its further addresses are usually shared with other machines,
+     * as the address of a load balancer is.
+     */
+    private static boolean leadsOutside(NetworkInterface device) {
+        return device.inetAddresses().noneMatch(InetAddress::isLoopbackAddress);
     }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.server.api.auth.RunningNode;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.bootstrap.node.InMemoryStorage;
-import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.net.URLEncoder;
 import java.util.stream.IntStream;
@@ -20,9 +19,7 @@ final class PromptEndpointsTest {
     private static final String READ = "/v3/client/ai/prompt?promptKey=hi";
 
     private final RunningNode node =
-            new RunningNode(
-                    Settings.standard().with(SettingKeys.AUTH_ADMIN, false),
-                    InMemoryStorage.components());
+            new RunningNode(Settings.standard(), InMemoryStorage.components()).asOperator();
 
     PromptEndpointsTest() throws Exception {}
 

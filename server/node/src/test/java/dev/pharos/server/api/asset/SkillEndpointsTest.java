@@ -35,12 +35,11 @@ final class SkillEndpointsTest {
 
     private final RunningNode node =
             new RunningNode(
-                    Settings.standard()
-                            .with(SettingKeys.AUTH_ADMIN, false)
-                            .with(SettingKeys.AUTH_CONSOLE, false)
-                            .with(SettingKeys.SKILL_INDEX, true)
-                            .with(SettingKeys.FIRST_ADMIN, false),
-                    InMemoryStorage.components());
+                            Settings.standard()
+                                    .with(SettingKeys.SKILL_INDEX, true)
+                                    .with(SettingKeys.FIRST_ADMIN, false),
+                            InMemoryStorage.components())
+                    .asOperator();
 
     SkillEndpointsTest() throws Exception {}
 

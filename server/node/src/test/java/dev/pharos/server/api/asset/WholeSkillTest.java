@@ -33,12 +33,11 @@ final class WholeSkillTest {
 
     private final RunningNode node =
             new RunningNode(
-                    Settings.standard()
-                            .with(SettingKeys.AUTH_ADMIN, false)
-                            .with(SettingKeys.AUTH_CONSOLE, false)
-                            .with(SettingKeys.SKILL_INDEX, true)
-                            .with(SettingKeys.CONFIG_MEMORY, 1_000_000L),
-                    InMemoryStorage.components());
+                            Settings.standard()
+                                    .with(SettingKeys.SKILL_INDEX, true)
+                                    .with(SettingKeys.CONFIG_MEMORY, 1_000_000L),
+                            InMemoryStorage.components())
+                    .asOperator();
 
     WholeSkillTest() throws Exception {}
 

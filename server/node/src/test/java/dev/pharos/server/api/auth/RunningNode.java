@@ -32,6 +32,7 @@ public final class RunningNode implements AutoCloseable {
     private final NodeHttp http = new NodeHttp();
     private final NodeAssembly node;
     private final boolean requiresLogins;
+    private boolean usesV3AsOperator;
 
     /** Starts a node without an administrator. {@link #admin} creates the administrator. */
     public RunningNode(Settings settings) throws Exception {
@@ -42,6 +43,12 @@ public final class RunningNode implements AutoCloseable {
     public RunningNode(Settings settings, NodeComponents components) throws Exception {
         node = LocalNode.start(runtime, settings, components);
         requiresLogins = settings.of(SettingKeys.AUTH_CLIENTS);
+    }
+
+    /** Lets the client also log in for the admin API and the console API. Returns this node. */
+    public RunningNode asOperator() {
+        usesV3AsOperator = true;
+        return this;
     }
 
     public NodeAssembly assembly() {
@@ -140,12 +147,17 @@ public final class RunningNode implements AutoCloseable {
         HttpRequest.Builder request =
                 NodeHttp.request(node.httpPort(), method, "/nacos" + path, form);
         if (headers.length > 0) {
-            return request.headers(headers);
+            request.headers(headers);
         }
-        return loggedIn(request, method, path + "&" + form);
+        return headers.length > 0 && !usesV3AsOperator
+                ? request
+                : loggedIn(request, method, path + "&" + form);
     }
 
     private HttpRequest.Builder loggedIn(HttpRequest.Builder request, String method, String text) {
+        if (usesV3AsOperator && NodeHttp.isOfOperatorsApi(text)) {
+            return NodeHttp.asOperator(request);
+        }
         return requiresLogins ? request : NodeHttp.loggedIn(request, node, method, text);
     }
 

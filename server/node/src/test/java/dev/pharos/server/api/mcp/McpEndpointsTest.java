@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.server.api.auth.RunningNode;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.bootstrap.node.InMemoryStorage;
-import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
@@ -29,12 +28,7 @@ final class McpEndpointsTest {
     private final RunningNode node;
 
     McpEndpointsTest() throws Exception {
-        node =
-                new RunningNode(
-                        Settings.standard()
-                                .with(SettingKeys.AUTH_ADMIN, false)
-                                .with(SettingKeys.AUTH_CONSOLE, false),
-                        InMemoryStorage.components());
+        node = new RunningNode(Settings.standard(), InMemoryStorage.components()).asOperator();
     }
 
     @AfterEach

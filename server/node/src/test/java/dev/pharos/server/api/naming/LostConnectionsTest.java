@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.server.api.auth.RunningNode;
 import dev.pharos.server.api.grpc.RpcProbe;
 import dev.pharos.server.api.grpc.TcpRelay;
-import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,7 +19,7 @@ final class LostConnectionsTest {
     private final List<AutoCloseable> opened = new ArrayList<>();
 
     LostConnectionsTest() throws Exception {
-        node = new RunningNode(Settings.standard().with(SettingKeys.AUTH_ADMIN, false));
+        node = new RunningNode(Settings.standard()).asOperator();
     }
 
     @AfterEach

@@ -9,7 +9,6 @@ import dev.pharos.server.api.grpc.RpcProbe;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.bootstrap.node.InMemoryStorage;
-import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.net.URLEncoder;
 import java.util.List;
@@ -28,9 +27,7 @@ final class AgentApiTest {
     private static final String OK = "200 {'code':0,'message':'success','data':'ok'}";
 
     private static final RpcNode NODE =
-            new RpcNode(
-                    Settings.standard().with(SettingKeys.AUTH_ADMIN, false),
-                    InMemoryStorage.components());
+            new RpcNode(Settings.standard(), InMemoryStorage.components());
 
     private final RpcProbe client = connect();
 

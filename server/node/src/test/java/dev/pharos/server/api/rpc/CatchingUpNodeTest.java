@@ -15,7 +15,6 @@ import dev.pharos.server.bootstrap.node.NodeComponents;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.metrics.LogMeter;
-import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CatchUpStatus;
@@ -69,8 +68,7 @@ final class CatchingUpNodeTest {
 
     private volatile Optional<Fault> lack = Optional.of(LACK);
     private volatile Optional<Fault> doubt = Optional.of(LACK);
-    private final RpcNode node =
-            new RpcNode(Settings.standard().with(SettingKeys.AUTH_ADMIN, false), lacking());
+    private final RpcNode node = new RpcNode(Settings.standard(), lacking());
 
     private NodeComponents lacking() {
         NodeComponents plain = InMemoryStorage.components();

@@ -19,7 +19,6 @@ final class NamedRefusalTest {
         Settings settings =
                 Settings.standard()
                         .with(SettingKeys.STANDALONE, isStandalone)
-                        .with(SettingKeys.AUTH_ADMIN, false)
                         .with(SettingKeys.PUSH_MEMORY, 5_000L);
         try (RpcNode node = new RpcNode(settings, InMemoryStorage.components())) {
             var client = node.client();

@@ -130,7 +130,9 @@ final class RpcNode implements AutoCloseable {
 
     private HttpRequest.Builder request(String method, String path, String agent) {
         var request = NodeHttp.request(node.httpPort(), method, path).header("User-Agent", agent);
-        return NodeHttp.loggedIn(request, node, method, path);
+        return NodeHttp.isOfOperatorsApi(path)
+                ? NodeHttp.asOperator(request)
+                : NodeHttp.loggedIn(request, node, method, path);
     }
 
     /** Returns the JSON of a push. */

@@ -8,7 +8,6 @@ import dev.pharos.server.bootstrap.node.LocalNode;
 import dev.pharos.server.bootstrap.node.NodeAssembly;
 import dev.pharos.server.bootstrap.node.NodeHttp;
 import dev.pharos.server.runtime.SystemRuntime;
-import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.io.ByteArrayOutputStream;
 import java.net.http.HttpResponse;
@@ -31,11 +30,7 @@ final class ConfigTransferTest {
     private final NodeAssembly node;
 
     ConfigTransferTest() throws Exception {
-        node =
-                LocalNode.start(
-                        runtime,
-                        Settings.standard().with(SettingKeys.AUTH_ADMIN, false),
-                        InMemoryStorage.components());
+        node = LocalNode.start(runtime, Settings.standard(), InMemoryStorage.components());
         for (String dataId : List.of("a", "b", "c")) {
             publish(API + "?groupName=G&content=new&dataId=" + dataId);
         }
@@ -141,7 +136,9 @@ final class ConfigTransferTest {
                 "[{\"configId\":1},{\"configId\":99},"
                         + "{\"configId\":2,\"targetDataId\":\"c\"},{\"configId\":3}]";
         var request =
-                NodeHttp.request(node.httpPort(), "POST", API + "/clone?namespaceId=n", selection);
+                NodeHttp.asOperator(
+                        NodeHttp.request(
+                                node.httpPort(), "POST", API + "/clone?namespaceId=n", selection));
         assertThat(http.send(request).body())
                 .contains(
                         "1 stored, 3 not stored",
@@ -176,11 +173,13 @@ final class ConfigTransferTest {
     }
 
     private String upload(String path, byte[] archive) throws Exception {
-        return http.send(NodeHttp.upload(node.httpPort(), path, archive)).body();
+        return http.send(NodeHttp.asOperator(NodeHttp.upload(node.httpPort(), path, archive)))
+                .body();
     }
 
     private HttpResponse<byte[]> call(String method, String path) throws Exception {
         return http.send(
-                NodeHttp.request(node.httpPort(), method, path), BodyHandlers.ofByteArray());
+                NodeHttp.asOperator(NodeHttp.request(node.httpPort(), method, path)),
+                BodyHandlers.ofByteArray());
     }
 }

@@ -65,9 +65,17 @@ public final class NodeHttp implements AutoCloseable {
                                                                                 field.name()
                                                                                         + "=")))
                                 .anyMatch(one -> one.access().row() == Access.USER.row());
-        return isOfOperator
-                ? request.header("accessToken", InMemoryStorage.OPERATOR_TOKEN)
-                : request;
+        return isOfOperator ? asOperator(request) : request;
+    }
+
+    /** Returns whether a path belongs to the admin API or to the console API. */
+    public static boolean isOfOperatorsApi(String path) {
+        return path.matches("(?s)(/nacos)?/v3/(admin|console)/.*");
+    }
+
+    /** Adds the operator's token to a request. */
+    public static HttpRequest.Builder asOperator(HttpRequest.Builder request) {
+        return request.header("accessToken", InMemoryStorage.OPERATOR_TOKEN);
     }
 
     /** Returns a request that uploads a zip file as a browser does. */
