@@ -27,7 +27,8 @@ public enum EarlierRelease {
     THIRD("9a4c9cf5", "dev.pharos.server.bootstrap.Main"),
     FOURTH("b69f7025", "dev.pharos.server.bootstrap.Main"),
     FIFTH("be9f0c9f", "dev.pharos.server.bootstrap.Main"),
-    LAST("b649e3e9", "dev.pharos.server.bootstrap.Main");
+    SIXTH("b649e3e9", "dev.pharos.server.bootstrap.Main"),
+    LAST("d51e3ebe7", "dev.pharos.server.bootstrap.Main");
 
     /**
      * The modules of a node. The last module that a release has depends on all its other modules.

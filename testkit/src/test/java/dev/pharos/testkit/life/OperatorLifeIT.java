@@ -90,7 +90,7 @@ final class OperatorLifeIT {
         List<Long> seeds = List.copyOf(expected.keySet());
 
         Map<Long, Lives.Result> results =
-                Lives.run(FOLDER.resolve("0.6.0"), EarlierRelease.LAST.build(), seeds, 1);
+                Lives.run(FOLDER.resolve("0.6.0"), EarlierRelease.SIXTH.build(), seeds, 1);
 
         assertThat(results)
                 .allSatisfy(
