@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Runs commands of {@code pharos}. Tests of the distribution run them through its script. */
 public final class Cli {
@@ -39,6 +40,12 @@ public final class Cli {
                         .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .join();
         return new Result(status, text.toString().strip());
+    }
+
+    /** Like {@link #run}, as the owner of the data folder of the node at {@code ip:port}. */
+    public static Result runAt(String address, String... words) {
+        String data = "--data=" + OperatorLogin.dataFolder(address);
+        return run(Stream.concat(Stream.of(words), Stream.of(data)).toArray(String[]::new));
     }
 
     /**

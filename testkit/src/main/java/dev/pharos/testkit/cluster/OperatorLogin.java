@@ -1,8 +1,12 @@
 package dev.pharos.testkit.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.server.api.json.Json;
 import dev.pharos.server.folder.DataFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,22 +23,25 @@ import java.util.stream.Stream;
  * {@code pharos} command does the same. An application's requests stay without a login.
  */
 public final class OperatorLogin {
-    /** The operator's requests in the APIs v1 and v2. Tests of the API v3 send their own login. */
+    /** The user name with which links and imports log in. */
+    public static final String MOVER = "mover";
+
+    /** The operator's requests. Tests that manage accounts send their own login. */
     private static final Pattern OF_OPERATOR =
             Pattern.compile(
                     String.join(
                             "|",
                             ".*/v1/cs/configs\\?(.*&)?(search|export|exportV2|import|clone|delType)=.*",
                             "GET .*/v1/cs/configs/(listener|grays).*",
-                            ".*/v[12]/cs/(history|capacity|listener|communication|ops|config/search).*",
+                            ".*/v[12]/cs/(history|capacity|listener|communication|ops|metrics|config/search).*",
                             ".*/v[12]/console/namespace.*",
                             ".*/v[12]/ns/(operator|ops)/(switches|push|log|distro/(server|client)).*",
                             ".*/v[12]/ns/(client|service/subscribers).*",
                             ".*/v[12]/(core/loader|core/ops|pharos|cmdb)/.*",
                             "(POST|PUT|DELETE) .*/v[12]/core/cluster/.*",
+                            ".*/v3/(admin|console)/.*",
                             ".*/actuator/health"));
 
-    private static final String MOVER = "mover";
     private static final Pattern CREDENTIALS = Pattern.compile("[?&](accessToken|username)=");
     private static final Map<String, Path> DATA_FOLDERS = new ConcurrentHashMap<>();
 
@@ -56,27 +63,48 @@ public final class OperatorLogin {
     }
 
     /**
-     * Creates an administrator on a node, and returns the options with which a link or {@code
-     * pharos migrate} logs in there.
+     * Returns the options with which a link or {@code pharos migrate} logs in at a node. Returns no
+     * options for a server that the tests have not started.
      */
     public static List<String> optionsFor(String address) {
-        Path data = Path.of(dataFolder(address));
-        Path file = data.resolve("password-of-" + MOVER);
+        return DATA_FOLDERS.containsKey(address)
+                ? List.of("--user", MOVER, "--password-file", passwordFile(address).toString())
+                : List.of();
+    }
+
+    /** Like {@link #optionsFor}, as the encoded parameters of a link in the HTTP API. */
+    public static String parametersFor(String address) {
+        return "user=" + MOVER + "&linkPassword=" + URLEncoder.encode(password(address), UTF_8);
+    }
+
+    /** Returns the password of {@link #MOVER} at a node. */
+    public static String password(String address) {
+        try {
+            return Files.readString(passwordFile(address));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** The password is an API token, because a link's checklist would ask to move a new user. */
+    private static Path passwordFile(String address) {
+        Path file = Path.of(dataFolder(address), "password-of-" + MOVER);
         if (!Files.exists(file)) {
-            Cli.Result added = Cli.run("user", "add", MOVER, "--admin", "--data", data.toString());
-            if (added.status() != 0) {
-                throw new AssertionError(added.text());
+            Cli.Result created =
+                    Cli.runAt(address, "token", "create", MOVER, "--role", "ROLE_ADMIN", "--json");
+            if (created.status() != 0) {
+                throw new AssertionError(created.text());
             }
             try {
-                Files.writeString(file, added.text().substring(added.text().lastIndexOf(' ') + 1));
+                Files.writeString(file, Json.parse(created.text()).text("secret").orElseThrow());
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
             }
         }
-        return List.of("--user", MOVER, "--password-file", file.toString());
+        return file;
     }
 
-    /** Returns whether a request in the API v1 or v2 is an operator's work. */
+    /** Returns whether a request is an operator's work. */
     public static boolean isOfOperator(String method, String pathAndQuery) {
         return OF_OPERATOR.matcher(method + " " + pathAndQuery).matches();
     }

@@ -16,8 +16,7 @@ final class ConsoleClientIT {
     /** The client has no application name, so its two connections are listed apart. */
     @Test
     void listsWhatAProgramRegistersAndSubscribesTo() {
-        try (ClientFixture fixture =
-                new ClientFixture("console", "nacos.core.auth.console.enabled=false")) {
+        try (ClientFixture fixture = new ClientFixture("console")) {
             ClientProcess client = fixture.client(ClientRelease.NACOS_2_5, "shown");
             // Not the address of the client itself, as with containers.
             client.call("register", ClientScenario.instance("mine", "20.18.7.1"));

@@ -8,6 +8,7 @@ import dev.pharos.server.settings.SettingException;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.EmbeddedNode;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
@@ -42,11 +43,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 final class LinkMoveClientIT {
     private static final Path FOLDER = Path.of("target", "clients", "move").toAbsolutePath();
     private static final String EXTERNAL = System.getProperty("link.other", "");
-    private static final Map<String, String> SETTINGS =
-            Map.of(
-                    "nacos.core.auth.admin.enabled", "false",
-                    "nacos.core.auth.console.enabled", "false",
-                    "pharos.webhooks.allowed-networks", "127.0.0.1");
+
     private static final String CONFIGS = "/v1/cs/configs";
     private static final String FINISHED = "the move is finished";
 
@@ -301,7 +298,8 @@ final class LinkMoveClientIT {
 
     private void addLink() {
         hasLinked = true;
-        linkOk("add", "old", "--to", old, "--namespaces", namespace, "--apply");
+        String[] add = {"add", "old", "--to", old, "--namespaces", namespace, "--apply"};
+        linkOk(concat(add, OperatorLogin.optionsFor(old).toArray(String[]::new)));
         awaitStatus("old: in sync");
     }
 
@@ -317,11 +315,11 @@ final class LinkMoveClientIT {
     }
 
     private Cli.Result link(String... words) {
-        return Cli.run(concat(concat(new String[] {"link"}, words), "--server", pharos));
+        return Cli.runAt(pharos, concat(new String[] {"link"}, words));
     }
 
     private String startNode(String name) throws IOException, SettingException {
-        nodes.add(EmbeddedNode.start(folder.resolve(name), FreePorts.forNode(), SETTINGS));
+        nodes.add(EmbeddedNode.start(folder.resolve(name), FreePorts.forNode(), Map.of()));
         return nodes.getLast().address();
     }
 

@@ -39,8 +39,6 @@ final class EncryptionTest {
     private static final String OPS = "/v3/admin/ops";
     private static final String ENCRYPTION = OPS + "/encryption";
     private static final String LIST = "/v3/console/ops/config/list";
-    private static final String OPEN_CONSOLE = "--set=nacos.core.auth.console.enabled=false";
-    private static final String OPEN_ADMIN = "--set=nacos.core.auth.admin.enabled=false";
 
     /** Part of every secret content. */
     private static final String SECRET = "hunter2";
@@ -57,7 +55,7 @@ final class EncryptionTest {
             String request = fill(curl);
             assertThat(filesWithSecret(node)).isNotEmpty();
 
-            var started = Cli.run("encryption", "start", "--server", node.address());
+            var started = Cli.runAt(node.address(), "encryption", "start");
             assertThat(started.text()).contains("are encrypted with the key");
             assertThat(started.status()).isZero();
             assertServes(curl, request);
@@ -65,14 +63,7 @@ final class EncryptionTest {
             assertThat(filesWithSecret(node)).isEmpty();
 
             Path backup = folder.resolve("backup");
-            assertThat(
-                            Cli.run(
-                                            "backup",
-                                            backup.toString(),
-                                            "--data",
-                                            OperatorLogin.dataFolder(node.address()))
-                                    .status())
-                    .isZero();
+            assertThat(Cli.runAt(node.address(), "backup", backup.toString()).status()).isZero();
             assertThat(hasSecret(backup)).isFalse();
 
             String firstKey = Files.readString(keys);
@@ -103,7 +94,7 @@ final class EncryptionTest {
     @MethodSource(DatabaseKind.OF_THIS_RUN)
     void keepsSecretsOutOfTheDatabase(DatabaseKind kind) throws IOException {
         Path keys = Files.writeString(folder.resolve("keys"), KeyFile.newKey());
-        try (NodeProcess before = NodeProcess.start(folder.resolve("before"), OPEN_ADMIN);
+        try (NodeProcess before = NodeProcess.start(folder.resolve("before"));
                 Curl curl = new Curl(before.address())) {
             curl.publishUntilAccepted("g", "cipher-earlier", SECRET + "-e");
             before.stop();
@@ -156,7 +147,7 @@ final class EncryptionTest {
                                                 .texts("keys")
                                                 .size(),
                                 seen -> seen == 2);
-                var status = Cli.run("encryption", "status", "--server", node.address());
+                var status = Cli.runAt(node.address(), "encryption", "status");
                 assertThat(status.text()).contains("NOT all", "cipher-new", "the newer key");
                 assertThat(status.status()).isOne();
                 HttpResponse<String> damaged = curl.tryRead("g", "cipher-earlier");
@@ -185,8 +176,7 @@ final class EncryptionTest {
         }
         List<List<String>> own =
                 keys.stream().map(file -> List.of("-Dpharos.encryption.key-file=" + file)).toList();
-        try (NodeCluster cluster =
-                NodeCluster.startWith(own, folder.resolve("nodes"), OPEN_ADMIN, OPEN_CONSOLE)) {
+        try (NodeCluster cluster = NodeCluster.startWith(own, folder.resolve("nodes"))) {
             NodeProcess leader = cluster.awaitLeader();
             Curl curl = cluster.otherThan(leader).curl();
             String request = fill(curl);
@@ -402,7 +392,7 @@ final class EncryptionTest {
     }
 
     private static String[] flags(Path keys, String... more) {
-        return join(more, OPEN_ADMIN, OPEN_CONSOLE, "--set=pharos.encryption.key-file=" + keys);
+        return join(more, "--set=pharos.encryption.key-file=" + keys);
     }
 
     private static String[] key(String dataId, String... more) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that every node tells what has happened to an instance, whichever node has seen why. */
 final class ServiceHistoryFaultIT {
-    private static final String NO_LOGIN = "--set=nacos.core.auth.admin.enabled=false";
+
     private static final String INSTANCE = "/v1/ns/instance";
     private static final String LASTING =
             "preserved.heart.beat.timeout=3600000,preserved.ip.delete.timeout=3600000";
@@ -28,8 +28,7 @@ final class ServiceHistoryFaultIT {
 
     @Test
     void everyNodeKnowsTheReasonsAndTheEventsOutliveANode() {
-        try (NodeCluster cluster =
-                NodeCluster.start(Path.of("target", "service-history"), 3, NO_LOGIN)) {
+        try (NodeCluster cluster = NodeCluster.start(Path.of("target", "service-history"), 3)) {
             List<NodeProcess> nodes = cluster.nodes();
             FailedCheck dead = failCheckWithinOneTerm(cluster);
             NodeProcess leader = dead.leader();
@@ -71,14 +70,7 @@ final class ServiceHistoryFaultIT {
                                         .asString()
                                         .startsWith("UNHEALTHY CHECK_ELSEWHERE");
                             });
-            assertThat(
-                            Cli.run(
-                                            "service",
-                                            "history",
-                                            dead.service(),
-                                            "--server",
-                                            follower.address())
-                                    .text())
+            assertThat(Cli.runAt(follower.address(), "service", "history", dead.service()).text())
                     .contains(
                             "unhealthy",
                             "request from 127.0.0.1",
@@ -93,8 +85,7 @@ final class ServiceHistoryFaultIT {
                 NodeCluster.startFrom(
                         EarlierRelease.SECOND.build(),
                         Path.of("target", "service-history-mixed"),
-                        3,
-                        NO_LOGIN)) {
+                        3)) {
             NodeProcess old = cluster.nodes().getFirst();
             NodeProcess upgraded = cluster.nodes().getLast();
             upgraded.stop();

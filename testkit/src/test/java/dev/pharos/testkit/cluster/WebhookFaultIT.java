@@ -27,7 +27,6 @@ final class WebhookFaultIT {
     private static final List<String> FLAGS =
             List.of(
                     "--set=pharos.webhooks.allowed-networks=127.0.0.1",
-                    "--set=nacos.core.auth.admin.enabled=false",
                     "--set=pharos.webhooks.service-delay=3s",
                     "--set=pharos.registry.restart-grace=1s",
                     "--set=pharos.registry.failover-grace=5s");

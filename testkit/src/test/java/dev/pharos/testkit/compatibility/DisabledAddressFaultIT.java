@@ -21,9 +21,7 @@ final class DisabledAddressFaultIT {
     private static final String INSTANCE = "/v1/ns/instance";
     private static final String[] OPTIONS = {
         "--set=nacos.naming.clean.empty-service.expired-time=1000",
-        "--set=nacos.naming.clean.expired-metadata.expired-time=1000",
-        "--set=nacos.core.auth.admin.enabled=false",
-        "--set=nacos.core.auth.console.enabled=false"
+        "--set=nacos.naming.clean.expired-metadata.expired-time=1000"
     };
 
     @Test

@@ -13,7 +13,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -35,13 +34,7 @@ final class InterruptedPublicationFaultIT {
         NacosDatabase.create(server);
         proxy = DatabaseProxy.start(server.port());
         String url = server.url("nacos").replace(":" + server.port(), ":" + proxy.port());
-        node =
-                NodeProcess.start(
-                        folder.resolve("node"),
-                        Stream.concat(
-                                        Stream.of(NacosDatabase.flags(url, MariaDb.USER)),
-                                        Stream.of("--set=nacos.core.auth.admin.enabled=false"))
-                                .toArray(String[]::new));
+        node = NodeProcess.start(folder.resolve("node"), NacosDatabase.flags(url, MariaDb.USER));
         curl = new Curl(node.address());
     }
 

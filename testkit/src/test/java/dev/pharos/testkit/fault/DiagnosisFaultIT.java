@@ -18,9 +18,7 @@ final class DiagnosisFaultIT {
 
     @Test
     void everyNodeNamesTheSameCauseFirst() {
-        try (NodeCluster cluster =
-                NodeCluster.start(
-                        HOME.resolve("cluster"), 3, "--set=nacos.core.auth.admin.enabled=false")) {
+        try (NodeCluster cluster = NodeCluster.start(HOME.resolve("cluster"), 3)) {
             NodeProcess last = cluster.nodes().getFirst();
             try (NodeProcess other = NodeProcess.start(HOME.resolve("other"))) {
                 String[] add =

@@ -39,7 +39,7 @@ final class LinkChecklistTest {
                 .contains("run: " + step.text("command", ""))
                 .doesNotContain("the move is finished");
         String[] words = step.text("command", "").substring("pharos ".length()).split(" ", -1);
-        Cli.Result result = Cli.run(Site.concat(words, "--server", site.address));
+        Cli.Result result = Cli.runAt(site.address, words);
         assertThat(result.status()).as(result.text()).isZero();
         await().until(() -> checklist(site).get(topic).text("state", ""), "done"::equals);
     }

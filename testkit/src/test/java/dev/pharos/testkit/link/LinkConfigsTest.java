@@ -177,11 +177,11 @@ final class LinkConfigsTest {
     @Test
     void writesToAProtectedNamespaceOnlyAsAUserWithAnExemptRole() {
         here.createNamespace();
-        here.curl.ask("POST", "/v3/auth/user", "username", "mover", "password", "a-long-password");
-        here.curl.ask("POST", "/v3/auth/role", "role", "movers", "username", "mover");
-        here.curl.ask(
+        here.manage("POST", "user", "username", "mover", "password", "a-long-password");
+        here.manage("POST", "role", "role", "movers", "username", "mover");
+        here.manage(
                 "POST",
-                "/v3/auth/permission",
+                "permission",
                 "role",
                 "movers",
                 "resource",
@@ -196,7 +196,7 @@ final class LinkConfigsTest {
         here.linkOk("change", "old", "--local-user", "mover");
         here.awaitContent("app.yaml", "a: 1");
 
-        here.curl.ask("DELETE", "/v3/auth/user", "username", "mover");
+        here.manage("DELETE", "user", "username", "mover");
         there.publish("app.yaml", "a: 2");
         here.awaitStatus("the user mover, who does not exist", "--local-user");
     }
@@ -223,7 +223,7 @@ final class LinkConfigsTest {
         here.linkOk("change", "old", "--no-send-secrets");
         here.publish("cipher-held", "third secret");
         here.post(Map.of("betaIps", "127.0.0.9"), "cipher-out", "gray secret");
-        Cli.Result refused = Cli.run("encryption", "stop", "--server", here.address);
+        Cli.Result refused = Cli.runAt(here.address, "encryption", "stop");
         assertThat(refused.status()).isNotZero();
         assertThat(refused.text())
                 .contains("link old", "cipher-held", "cipher-out", "--force")
@@ -234,7 +234,7 @@ final class LinkConfigsTest {
     }
 
     private void pharos(String... words) {
-        Cli.Result result = Cli.run(Site.concat(words, "--server", here.address));
+        Cli.Result result = Cli.runAt(here.address, words);
         assertThat(result.status()).as(result.text()).isZero();
     }
 }

@@ -23,15 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class LinkFaultIT {
     private static final Path HOME = Path.of("target", "link");
-    private static final String[] FLAGS =
-            LinkedPair.SETTINGS.entrySet().stream()
-                    .map(one -> "--set=" + one.getKey() + "=" + one.getValue())
-                    .toArray(String[]::new);
 
     @Test
     void anotherNodeTakesOverAfterADrainAStopAndAKill(@TempDir Path folder) throws Exception {
         try (LinkedPair pair = new LinkedPair(folder);
-                NodeCluster cluster = NodeCluster.start(HOME, 3, FLAGS)) {
+                NodeCluster cluster = NodeCluster.start(HOME, 3)) {
             Site there = pair.there;
             there.register("orders", 81);
             there.register("orders", 83);
@@ -58,12 +54,7 @@ final class LinkFaultIT {
                             listsDuring(
                                     there,
                                     () -> {
-                                        assertThat(
-                                                        Cli.run(
-                                                                        "drain",
-                                                                        "--server",
-                                                                        drained.address())
-                                                                .text())
+                                        assertThat(Cli.runAt(drained.address(), "drain").text())
                                                 .contains("the node can be stopped");
                                         drained.kill();
                                         drained.restart();

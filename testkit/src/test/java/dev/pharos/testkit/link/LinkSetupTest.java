@@ -8,6 +8,7 @@ import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.client.GrpcTestClient;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.EmbeddedNode;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import dev.pharos.testkit.cluster.TestCertificate;
 import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.database.NacosDatabase;
@@ -22,7 +23,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -48,9 +48,8 @@ final class LinkSetupTest {
         }
     }
 
-    private Site start(String name, Map<String, String> further) throws Exception {
-        Map<String, String> settings = new HashMap<>(LinkedPair.SETTINGS);
-        settings.putAll(further);
+    private Site start(String name, Map<String, String> settings) throws Exception {
+
         EmbeddedNode node = EmbeddedNode.start(folder.resolve(name), FreePorts.forNode(), settings);
         closing.push(node);
         Site site = new Site(node.address(), "");
@@ -61,16 +60,7 @@ final class LinkSetupTest {
     @Test
     @RunsRemedy(FindingKind.LINK_LOGIN_REFUSED)
     void logsInAndNeverShowsOrExportsThePassword() throws Exception {
-        Site there =
-                start(
-                        "there",
-                        Map.of(
-                                "nacos.core.auth.enabled",
-                                "true",
-                                "nacos.core.auth.admin.enabled",
-                                "true",
-                                "nacos.core.auth.console.enabled",
-                                "true"));
+        Site there = start("there", Map.of("nacos.core.auth.enabled", "true"));
         there.curl.ask("POST", "/v3/auth/user/admin", "password", PASSWORD);
         Site here = start("here", Map.of());
         here.register("orders", 81);
@@ -78,11 +68,10 @@ final class LinkSetupTest {
                 .contains("Log in as an administrator of that server with --user");
         Path file = Files.writeString(folder.resolve("password"), "wrong");
         String[] login = {"--user", "nacos", "--password-file", file.toString()};
-        assertThat(here.link(Site.concat(adding(there), login)).text())
-                .contains("refuses the login of nacos");
+        assertThat(here.link(adding(there, login)).text()).contains("refuses the login of nacos");
 
         Files.writeString(file, "\uFEFF" + PASSWORD + "\r\n", StandardCharsets.UTF_16LE);
-        here.linkOk(Site.concat(adding(there), login));
+        here.linkOk(adding(there, login));
         here.awaitStatus("old: in sync", "1 copied to old");
         Path backup = folder.resolve("backup");
         here.backUp(backup);
@@ -109,7 +98,7 @@ final class LinkSetupTest {
         restored.awaitStatus("pharos link change");
         await().untilAsserted(
                         () ->
-                                assertThat(Cli.run("doctor", "--server", restored.address).text())
+                                assertThat(Cli.runAt(restored.address, "doctor").text())
                                         .startsWith("link-login-refused (old): "));
         PrintedRemedy remedy =
                 PrintedRemedy.await(FindingKind.LINK_LOGIN_REFUSED, folder.resolve("restored"));
@@ -120,7 +109,21 @@ final class LinkSetupTest {
     }
 
     private static String[] adding(Site there) {
-        return new String[] {"add", "old", "--to", there.address, "--apply"};
+        return adding(there, loginAt(there));
+    }
+
+    private static String[] adding(Site there, String... login) {
+        return Site.concat(new String[] {"add", "old", "--to", there.address, "--apply"}, login);
+    }
+
+    private static String[] loginAt(Site there) {
+        return OperatorLogin.optionsFor(there.address).toArray(String[]::new);
+    }
+
+    /** Returns the words of a command that adds a link to a site, and logs in there. */
+    private static String[] adding(String name, Site there, String... options) {
+        String[] words = {"add", name, "--to", there.address};
+        return Site.concat(Site.concat(words, loginAt(there)), options);
     }
 
     /** The link checks its password once a minute. */
@@ -129,12 +132,11 @@ final class LinkSetupTest {
     @RunsRemedy(FindingKind.LINK_LOGIN_OUTDATED)
     void takesTheNewPasswordOfTheOtherSide() throws Exception {
         // A Pharos ends the sessions of a changed password, so only an open Pharos goes on.
-        Site there = start("there", Map.of());
+        Site there = start("there", LinkedPair.LIKE_NACOS_2);
         there.curl.ask("POST", "/v3/auth/user/admin", "password", PASSWORD);
         Site here = start("here", Map.of());
         Path file = Files.writeString(folder.resolve("password"), PASSWORD);
-        here.linkOk(
-                Site.concat(adding(there), "--user", "nacos", "--password-file", file.toString()));
+        here.linkOk(adding(there, "--user", "nacos", "--password-file", file.toString()));
         here.awaitStatus("old: in sync");
 
         String reset =
@@ -169,7 +171,10 @@ final class LinkSetupTest {
                                 certificate.key().toString()));
         Site here = start("here", Map.of());
         here.register("orders", 81);
-        String[] add = {"add", "old", "--to", "https://" + there.address, "--apply"};
+        String[] add =
+                Site.concat(
+                        new String[] {"add", "old", "--to", "https://" + there.address, "--apply"},
+                        loginAt(there));
         assertThat(here.link(add).text()).contains("TLS has failed", "--trust");
         String[] trusting = Site.concat(add, "--trust", certificate.chain().toString());
         assertThat(here.link(trusting).text()).contains("gRPC does not work", "--grpc-tls");
@@ -180,9 +185,8 @@ final class LinkSetupTest {
     @Test
     void refusesAddressesThatCannotWork() throws Exception {
         Site here = start("here", Map.of());
+        assertThat(here.link(adding(here)).text()).contains("this address belongs to this cluster");
         Map.of(
-                        here.address,
-                        "this address belongs to this cluster",
                         "127.0.0.1:1",
                         "the connection was refused",
                         "192.0.2.1:8848",
@@ -258,13 +262,12 @@ final class LinkSetupTest {
             sites.get(i).register("orders", 81 + i);
             sites.get(i)
                     .linkOk(
-                            "add",
-                            names.get((i + 1) % 3),
-                            "--to",
-                            sites.get((i + 1) % 3).address,
-                            "--site",
-                            names.get(i),
-                            "--apply");
+                            adding(
+                                    names.get((i + 1) % 3),
+                                    sites.get((i + 1) % 3),
+                                    "--site",
+                                    names.get(i),
+                                    "--apply"));
         }
         sites.getFirst().publish("app.yaml", "a: 1");
         sites.get(0).awaitPorts("orders", "81", "82 from b", "83 from c");
@@ -286,8 +289,7 @@ final class LinkSetupTest {
         there.publish("app.yaml", "a: 1");
         there.register("orders", 81);
         Site here = start("here", LinkedPair.settingsOf(server));
-        assertThat(here.linkOk("add", "old", "--to", there.address))
-                .contains("Both sides may use one database");
+        assertThat(here.linkOk(adding("old", there))).contains("Both sides may use one database");
         here.linkOk(adding(there));
         here.awaitStatus("old: in sync", "both sides use one database", "1 copied from old");
         there.publish("app.yaml", "a: 2");
@@ -303,25 +305,16 @@ final class LinkSetupTest {
         east.register("orders", 81);
         west.register("orders", 82);
         east.linkOk(
-                "add",
-                "west",
-                "--to",
-                west.address,
-                "--instances",
-                "from",
-                "--configurations",
-                "none",
-                "--fallback",
-                "--apply");
-        west.linkOk(
-                "add",
-                "east",
-                "--to",
-                east.address,
-                "--instances",
-                "from",
-                "--fallback",
-                "--apply");
+                adding(
+                        "west",
+                        west,
+                        "--instances",
+                        "from",
+                        "--configurations",
+                        "none",
+                        "--fallback",
+                        "--apply"));
+        west.linkOk(adding("east", east, "--instances", "from", "--fallback", "--apply"));
         east.publish("app.yaml", "a: 1");
         west.awaitContent("app.yaml", "a: 1");
         assertThat(List.of(east.ports("orders"), west.ports("orders")))

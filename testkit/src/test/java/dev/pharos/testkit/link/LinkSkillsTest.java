@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.layout.AssetName;
+import dev.pharos.testkit.cluster.TestHttp;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -203,12 +203,11 @@ final class LinkSkillsTest {
                 URI.create(
                         "http://%s/nacos%s/upload?namespaceId=%s"
                                 .formatted(site.address, SKILLS, site.namespace));
-        try (HttpClient http = HttpClient.newHttpClient()) {
+        try (TestHttp http = new TestHttp()) {
             http.send(
                     HttpRequest.newBuilder(uri)
                             .header("Content-Type", "multipart/form-data; boundary=boundary")
-                            .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()))
-                            .build(),
+                            .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray())),
                     HttpResponse.BodyHandlers.discarding());
         }
         ask(site, "POST", SKILLS + "/submit", "skillName", skill);

@@ -30,14 +30,14 @@ import java.util.stream.Stream;
  * link.
  */
 final class LinkedPair implements AutoCloseable {
-    static final Map<String, String> SETTINGS =
+    /** The second Pharos stands in for a Nacos 2, which serves everybody by default. */
+    static final Map<String, String> LIKE_NACOS_2 =
             Map.of(
                     "nacos.core.auth.admin.enabled",
                     "false",
                     "nacos.core.auth.console.enabled",
-                    "false",
-                    "pharos.webhooks.allowed-networks",
-                    "127.0.0.1");
+                    "false");
+
     private static final String EXTERNAL = System.getProperty("link.other", "");
 
     /** The addresses of all nodes of the other side. */
@@ -70,9 +70,9 @@ final class LinkedPair implements AutoCloseable {
     LinkedPair(Path folder, Map<String, String> further, Map<String, String> both)
             throws IOException, SettingException {
         this.folder = folder;
-        this.otherSettings = new HashMap<>(SETTINGS);
+        this.otherSettings = new HashMap<>(LIKE_NACOS_2);
         otherSettings.putAll(both);
-        this.settings = new HashMap<>(otherSettings);
+        this.settings = new HashMap<>(both);
         settings.putAll(further);
         this.node = EmbeddedNode.start(folder.resolve("here"), port, settings);
         if (isOtherPharos()) {

@@ -8,10 +8,8 @@ import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -207,34 +205,24 @@ final class Site implements AutoCloseable {
                                         .isEqualTo(expected));
     }
 
-    /** Takes a backup as a new administrator, because a backup without a login has no links. */
-    void backUp(Path file) throws IOException, InterruptedException {
-        String[] login = {"username", "nacos", "password", "a-long-password"};
-        curl.ask("POST", "/v3/auth/user/admin", login);
-        String token =
-                Json.parse(curl.ask("POST", "/v3/auth/user/login", login))
-                        .scalar("accessToken")
-                        .orElseThrow();
-        HttpRequest request =
-                HttpRequest.newBuilder(
-                                URI.create(
-                                        "http://"
-                                                + address
-                                                + "/nacos/v1/pharos/backup?accessToken="
-                                                + token))
-                        .POST(HttpRequest.BodyPublishers.noBody())
-                        .build();
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            http.send(request, HttpResponse.BodyHandlers.ofFile(file));
-        }
+    /** Takes a backup, which must have a link. */
+    void backUp(Path file) throws IOException {
+        Cli.Result result = Cli.runAt(address, "backup", file.toString());
+        assertThat(result.status()).as(result.text()).isZero();
         assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
                 .as("the address of a link in the backup")
                 .contains("http://127.0.0.1:");
     }
 
+    /** Changes a user, a role or a permission as the owner of the data folder. */
+    void manage(String method, String kind, String... parameters) {
+        String token = OperatorLogin.token(address).orElseThrow();
+        curl.ask(method, "/v3/auth/" + kind, concat(parameters, "accessToken", token));
+    }
+
     /** Runs {@code pharos link} against this server. */
     Cli.Result link(String... words) {
-        return Cli.run(concat(concat(new String[] {"link"}, words), "--server", address));
+        return Cli.runAt(address, concat(new String[] {"link"}, words));
     }
 
     /** Runs {@code pharos link}, requires success, and returns the output. */

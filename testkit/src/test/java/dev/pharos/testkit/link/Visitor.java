@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import dev.pharos.testkit.cluster.TestHttp;
 import java.io.IOException;
 import java.net.URI;
@@ -293,17 +294,22 @@ final class Visitor implements AutoCloseable {
                                 token = login("nacos", password).orElse("");
                             }
                             HttpResponse<String> response =
-                                    exchange(
-                                            header,
-                                            method,
-                                            path,
-                                            needsLogin()
-                                                    ? Site.concat(parameters, "accessToken", token)
-                                                    : parameters);
+                                    exchange(header, method, path, withLogin(path, parameters));
                             token = response.statusCode() == 403 ? "" : token;
                             return response;
                         },
                         response -> !Set.of(403, 409, 503).contains(response.statusCode()));
+    }
+
+    private String[] withLogin(String path, String... parameters) {
+        if (needsLogin()) {
+            return Site.concat(parameters, "accessToken", token);
+        }
+        // A Pharos wants a login for its accounts even if its clients need none.
+        return OperatorLogin.token(address)
+                .filter(_ -> path.startsWith("/v1/auth/"))
+                .map(operator -> Site.concat(parameters, "accessToken", operator))
+                .orElse(parameters);
     }
 
     private HttpResponse<String> exchange(

@@ -15,17 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class HeaderTextTest {
     @Test
     void readsChineseNames(@TempDir Path folder) throws Exception {
-        try (LoginSite site =
-                LoginSite.start(
-                        folder,
-                        Map.of(
-                                "pharos.auth.report-only",
-                                "true",
-                                "nacos.core.auth.admin.enabled",
-                                "false"))) {
+        try (LoginSite site = LoginSite.start(folder, Map.of("pharos.auth.report-only", "true"))) {
             read(site, "Client-AppName: 订单");
 
-            assertThat(site.cli("login-report").text()).contains("订单");
+            assertThat(site.cliAsOperator("login-report").text()).contains("订单");
         }
     }
 

@@ -22,7 +22,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /**
  * Kills the leader of a cluster while clients make audited changes. Each acknowledged change must
@@ -42,14 +41,8 @@ final class ElectionRun {
     private volatile boolean isOver;
 
     void run(Path folder, String... storage) throws Exception {
-        String[] options =
-                Stream.concat(
-                                Stream.of(storage),
-                                Stream.of(
-                                        "--set=nacos.core.auth.admin.enabled=false",
-                                        "--set=nacos.core.auth.console.enabled=false"))
-                        .toArray(String[]::new);
-        try (NodeCluster cluster = NodeCluster.start(folder, 3, options);
+
+        try (NodeCluster cluster = NodeCluster.start(folder, 3, storage);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             NodeProcess leader = cluster.awaitLeader();
             Curl curl = cluster.otherThan(leader).curl();

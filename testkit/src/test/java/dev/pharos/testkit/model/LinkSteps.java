@@ -3,6 +3,7 @@ package dev.pharos.testkit.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.testkit.cluster.OperatorLogin;
 import dev.pharos.testkit.model.Model.ConfigName;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,9 +25,12 @@ record LinkSteps(Api api, Api other, Model model, Choices choose) {
                 model.formal(key).filter(own -> !own.content().equals(content)).isPresent()
                         || hasPublicGrays();
         other.request("POST", CONFIG).of(key).with("content", content).send().expect(true);
+        String address = "127.0.0.1:" + other.port();
         api.request("POST", LINK)
                 .with("name", "old")
-                .with("to", "127.0.0.1:" + other.port())
+                .with("to", address)
+                .with("user", OperatorLogin.MOVER)
+                .with("linkPassword", OperatorLogin.password(address))
                 .with("namespaces", Model.PUBLIC)
                 .with("instances", "none")
                 .send()

@@ -124,15 +124,7 @@ final class StoreLaws {
         int otherPort = FreePorts.forNode();
         Map<Store, Database> databases = new EnumMap<>(Store.class);
         Map<DatabaseKind, DatabaseServer> servers = new EnumMap<>(DatabaseKind.class);
-        try (HurriedNode other =
-                new HurriedNode(
-                        folder.resolve("other"),
-                        otherPort,
-                        Map.of(
-                                "nacos.core.auth.admin.enabled",
-                                "false",
-                                "nacos.core.auth.console.enabled",
-                                "false"))) {
+        try (HurriedNode other = new HurriedNode(folder.resolve("other"), otherPort, Map.of())) {
             other.start();
             for (long seed : seeds.toList()) {
                 Store store = Store.ofSeed(seed);

@@ -10,6 +10,7 @@ import dev.pharos.testkit.cluster.LoopbackRelay;
 import dev.pharos.testkit.cluster.NginxProxy;
 import dev.pharos.testkit.cluster.NodeNetwork;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import dev.pharos.testkit.database.DatabaseServer;
 import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.database.NacosDatabase;
@@ -150,7 +151,6 @@ final class FaultCluster implements AutoCloseable {
                                 "pharos.encryption.key-file=" + keyFile(place),
                                 "pharos.cluster.secret=known-to-the-nodes-of-this-run-alone",
                                 "pharos.snapshot.entries=200",
-                                "nacos.core.auth.admin.enabled=false",
                                 "pharos.logs=" + folder.resolve("logs" + place)));
         database.ifPresent(
                 server ->
@@ -312,7 +312,12 @@ final class FaultCluster implements AutoCloseable {
     /** Removes the unconfirmed instances of a service from all nodes. */
     void removeUnconfirmed(String service) {
         Cli.Result said =
-                Cli.run("service", "remove-unconfirmed", service, "--server", node(0).address());
+                Cli.runAsProcess(
+                        network.inside(0),
+                        "service",
+                        "remove-unconfirmed",
+                        service,
+                        "--data=" + OperatorLogin.dataFolder(node(0).address()));
         assertThat(said.status()).as(said.text()).isZero();
     }
 

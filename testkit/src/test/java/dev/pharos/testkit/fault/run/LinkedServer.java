@@ -3,6 +3,7 @@ package dev.pharos.testkit.fault.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import dev.pharos.testkit.golden.json.JsonValue;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -53,6 +54,8 @@ final class LinkedServer {
                 LINK
                         + "?name=other&to="
                         + server.address()
+                        + "&"
+                        + OperatorLogin.parametersFor(server.address())
                         + "&services="
                         + IMPORTED
                         + ","
