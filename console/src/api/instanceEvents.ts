@@ -47,5 +47,10 @@ export interface InstanceEvent {
 
 export const listEvents = (
   query: Query<'GET', '/v3/console/ns/service/history'>,
-): Promise<Page<InstanceEvent> & { silentNodes: string[]; nodesWithoutChanges?: string[]; refusedClients?: Schema<'MissingRight'>[] }> =>
-  call('GET', '/v3/console/ns/service/history', { query });
+): Promise<
+  Page<InstanceEvent> & {
+    silentNodes: string[];
+    nodesWithoutChanges?: string[];
+    refusedClients?: Schema<'MissingRight'>[];
+  }
+> => call('GET', '/v3/console/ns/service/history', { query });

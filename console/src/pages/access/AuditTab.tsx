@@ -58,7 +58,14 @@ export function AuditTab() {
         columns={[
           { title: t('When'), className: 'one-line', render: (_, one) => clock(one.at) },
           { title: t('User'), render: (_, one) => plain(t.user(one.user) || '–') },
-          { title: t('Address'), responsive: ['sm'], render: (_, one) => (!one.connectionIp || one.connectionIp === one.ip ? plain(one.ip) : t('{ip} via {connection}', { ip: plain(one.ip), connection: plain(one.connectionIp) })) },
+          {
+            title: t('Address'),
+            responsive: ['sm'],
+            render: (_, one) =>
+              !one.connectionIp || one.connectionIp === one.ip
+                ? plain(one.ip)
+                : t('{ip} via {connection}', { ip: plain(one.ip), connection: plain(one.connectionIp) }),
+          },
           {
             title: t('Change'),
             className: 'breaking',

@@ -86,7 +86,7 @@ public final class AccessControl {
                     caller,
                     MissingRights.Needed.word(action),
                     resource.toString(),
-                    one -> permits(caller.with(one), action, resource));
+                    one -> suffices(caller.with(one), action, resource));
             Phrase verb = action == Action.READ ? new Phrase("read") : new Phrase("change");
             throw FaultException.denied(verb, resource.toString());
         }
@@ -209,6 +209,12 @@ public final class AccessControl {
         if (login.enforced().filter(isHeldBy).isEmpty()) {
             missing.add(caller, login, new MissingRights.Needed(action, resource, isHeldBy));
         }
+    }
+
+    /** Returns whether a refused request would succeed now. A list needs only a part of it. */
+    private boolean suffices(Caller caller, Action action, Resource resource) {
+        boolean isList = action == Action.READ && resource.group().equals("*");
+        return permits(caller, action, resource) || (isList && permitsPart(caller, resource));
     }
 
     private void refused(

@@ -3,7 +3,6 @@ package dev.pharos.server.api.endpoint;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.service.Refusal;
-import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.spi.TrustedNetworks;
 import dev.pharos.server.spi.login.LoginReport;
 import dev.pharos.server.spi.login.RefusalCause;
@@ -24,7 +23,11 @@ public record AccessTable(
     private static final int SHOWN_MAX = 100;
 
     private static final LoginNeed BY_SETTING =
-            new LoginNeed(RefusalCause.LOGIN, LoginService.NO_LOGIN.phrase(), Refusal.NO_LOGIN);
+            new LoginNeed(
+                    RefusalCause.LOGIN,
+                    new Phrase(
+                            "user not found: log in first. Give an SDK a user name and a password. For a script, create an API token with `pharos token create`, and send it in the header 'Authorization: Bearer TOKEN'"),
+                    Refusal.NO_LOGIN);
     private static final LoginNeed OF_OPERATOR =
             new LoginNeed(
                     RefusalCause.LOGIN,
@@ -47,8 +50,14 @@ public record AccessTable(
      *
      * @param message the error for the caller, which says what to do
      * @param summary the short form for the login report
+     * @param untrusted the address outside the trusted networks, if that is the cause
      */
-    public record LoginNeed(RefusalCause cause, Phrase message, Phrase summary) {}
+    public record LoginNeed(
+            RefusalCause cause, Phrase message, Phrase summary, Optional<String> untrusted) {
+        LoginNeed(RefusalCause cause, Phrase message, Phrase summary) {
+            this(cause, message, summary, Optional.empty());
+        }
+    }
 
     /** Returns why a request needs a login, or empty if it is served without a login. */
     public Optional<LoginNeed> loginNeed(Access access, Api api, Source source) {
@@ -146,7 +155,8 @@ public record AccessTable(
                                         + " 'default,NETWORK'")
                         .with("address", shown(address)),
                 new Phrase("no login, and {address} is outside the trusted networks")
-                        .with("address", shown(address)));
+                        .with("address", shown(address)),
+                Optional.of(shown(address)));
     }
 
     private static String shown(String sent) {

@@ -2,6 +2,7 @@ package dev.pharos.server.api.endpoint;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.endpoint.AccessTable.LoginNeed;
@@ -33,12 +34,20 @@ public record LoginRefusals(LoginService logins, Consumer<Refusal> log) {
     public RuntimeException refuse(
             Throwable failure,
             LoginNeed need,
-            Caller caller,
+            Caller sender,
             Optional<String> account,
             MissingRights.Needed right) {
         if (!(StageFailures.fault(failure).orElse(null) instanceof Fault.Unauthenticated fault)) {
             return new CompletionException(StageFailures.cause(failure));
         }
+        // A stranger must not choose the address under which it is reported.
+        Caller caller =
+                need.untrusted()
+                        .map(
+                                ip ->
+                                        new Caller(ip, sender.agent(), sender.app(), "")
+                                                .with(sender.deadline()))
+                        .orElse(sender);
         if (fault.equals(LoginService.NO_LOGIN)) {
             log.accept(Refusal.ofLogin(caller, need.cause(), need.summary(), right));
             return FaultException.unauthenticated(need.message());
@@ -59,7 +68,8 @@ public record LoginRefusals(LoginService logins, Consumer<Refusal> log) {
 
     /**
      * Returns the account that a token of Pharos or Nacos names. The signature is not checked,
-     * because the signing key may have been lost with the accounts.
+     * because the signing key may have been lost with the accounts. An API token has the name that
+     * its client logs in with.
      */
     public static Optional<String> claimedAccount(String token) {
         String[] parts = token.split("\\.", -1);
@@ -68,7 +78,8 @@ public record LoginRefusals(LoginService logins, Consumer<Refusal> log) {
         }
         try {
             return Json.read(new String(Base64.getUrlDecoder().decode(parts[1]), UTF_8))
-                    .flatMap(claims -> claims.scalar("sub"));
+                    .flatMap(claims -> claims.scalar("sub"))
+                    .map(user -> user.replaceFirst("^" + ApiToken.USER_PREFIX, ""));
         } catch (IllegalArgumentException _) {
             return Optional.empty(); // The text is not Base64.
         }

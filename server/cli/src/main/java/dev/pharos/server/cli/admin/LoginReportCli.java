@@ -86,6 +86,9 @@ public final class LoginReportCli implements Callable<Integer> {
                                     "Give these clients a login and the missing rights. Then run:"
                                             + " {command}")
                             .with("command", command.suggest("login-report --clear")));
+        } else if (nodes.stream()
+                .allMatch(node -> node.mode() == NodeMode.OFF && !node.truncated())) {
+            command.line(new Phrase("No client was refused in this time."));
         } else if (!report.complete()) {
             command.line(
                     new Phrase("The report is incomplete, so clients may be missing from it."));

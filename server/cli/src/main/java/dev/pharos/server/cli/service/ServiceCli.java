@@ -277,7 +277,7 @@ public final class ServiceCli {
                                     "pharos: {count} older events are left out; to see them,"
                                             + " increase --last N")
                             .with("count", older));
-        } else if (events.isEmpty()) {
+        } else if (events.isEmpty() && refused.isEmpty()) {
             command.note(
                     new Phrase(
                             "pharos: no such event is known; check the service name, --group and"

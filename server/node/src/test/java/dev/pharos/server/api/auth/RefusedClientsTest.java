@@ -106,6 +106,26 @@ final class RefusedClientsTest {
     }
 
     @Test
+    void reportsAStrangerUnderTheUntrustedAddress() {
+        node.answer("PUT", BEAT, "", "X-Forwarded-For", "10.1.1.1, 203.0.113.9");
+
+        assertThat(asAdmin("GET", REPORT))
+                .contains("\"ip\":\"203.0.113.9\"")
+                .doesNotContain("10.1.1.1");
+    }
+
+    @Test
+    void forgetsARefusedSearchWhenAPartMayBeRead() throws Exception {
+        String token = node.user(admin, "ann", "other:*:*", "r");
+        assertThat(node.status("GET", "/v3/admin/cs/config/list", "accessToken", token))
+                .isEqualTo(403);
+        assertThat(asAdmin("GET", REPORT)).contains("\"ann\"");
+
+        asAdmin("POST", "/v3/auth/permission?role=r-ann&resource=public:shop:*&action=r");
+        assertThat(asAdmin("GET", REPORT)).doesNotContain("\"ann\"");
+    }
+
+    @Test
     void forgetsAMissingPermissionWhenItIsGranted() throws Exception {
         String token = node.user(admin, "ann", "public:*:*", "r");
         assertThat(node.status("PUT", BEAT, "accessToken", token)).isEqualTo(403);

@@ -571,10 +571,10 @@ public enum FindingKind {
             "clients ({count} in total) were refused in the last ten minutes, because they lack a"
                     + " login or a permission: {names}",
             "run `pharos login-report` to see each client with the reason, and give each client the missing login or permission.\n"
-                    + "Then run `pharos login-report --clear`. If you do not know the clients, close"
+                    + "Then run `pharos login-report --clear`. For a client outside the trusted networks, you can add its network to pharos.auth.trusted-networks instead. If you do not know the clients, close"
                     + " the ports to them in your firewall"),
     ACCOUNTS_MISSING(
-            LOSS_AHEAD,
+            BROKEN,
             OBSERVER,
             "clients are refused, because they log in with accounts that do not exist ({count} in"
                     + " total): {names}.\n"
@@ -584,7 +584,7 @@ public enum FindingKind {
                     + " account with its old password: `pharos user add NAME --role ROLE"
                     + " --password-stdin`.\n"
                     + "Give the roles their permissions with `pharos permission grant`, wait a"
-                    + " minute, and run `pharos config recover`. If no data was lost, correct the"
+                    + " minute, and run `pharos config recover`. The password of an API token is its secret. An older SDK, such as Java 1.4, logs in again only when its token expires, so do not restart it. If no data was lost, correct the"
                     + " logins of the clients that `pharos login-report` lists"),
     TOKEN_KEY_PUBLISHED(
             ADVICE,
