@@ -3,6 +3,7 @@ package dev.pharos.bench.connection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.testkit.client.GrpcEnvelope;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import java.io.ByteArrayOutputStream;
 import java.net.URLEncoder;
 import java.util.Map;
@@ -133,6 +134,11 @@ public final class EncodedRequests {
                 .getBytes(UTF_8);
     }
 
+    /** Adds the token in the data folder of the node at a port of this machine. */
+    public static byte[] asOperator(byte[] request, int port) {
+        return withBearer(request, OperatorLogin.token("127.0.0.1:" + port).orElseThrow());
+    }
+
     public static byte[] httpRegister(String service, String ip) {
         return http(
                 "POST",
@@ -202,9 +208,13 @@ public final class EncodedRequests {
         return http("GET", "/v1/ns/raft/state", "");
     }
 
-    /** Returns a request that adds a link to the node at a port of this machine. */
+    /** Returns a request that adds a link, which logs in at the node at a port of this machine. */
     public static byte[] httpAddLink(int port) {
-        return http("POST", "/v3/admin/ops/link", "name=other&to=127.0.0.1:" + port);
+        String other = "127.0.0.1:" + port;
+        return http(
+                "POST",
+                "/v3/admin/ops/link",
+                "name=other&to=" + other + "&" + OperatorLogin.parametersFor(other));
     }
 
     public static byte[] httpLinkStatus() {

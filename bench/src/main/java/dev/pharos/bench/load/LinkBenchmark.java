@@ -150,13 +150,18 @@ public final class LinkBenchmark {
      */
     private void measureFirstCopy(int perSide) throws Exception {
         long copies = (long) perSide * SERVICE_INSTANCES + 1;
+        int port = here.node.httpPort();
+        byte[] add =
+                EncodedRequests.asOperator(
+                        EncodedRequests.httpAddLink(there.node.httpPort()), port);
+        byte[] status = EncodedRequests.asOperator(EncodedRequests.httpLinkStatus(), port);
         long begin = System.nanoTime();
-        try (LoadConnection admin = new HttpLoadConnection(loops, here.node.httpPort())) {
-            admin.ask(EncodedRequests.httpAddLink(there.node.httpPort()));
+        try (LoadConnection admin = new HttpLoadConnection(loops, port)) {
+            admin.ask(add);
             await(
                     "the link is in sync",
                     STATUS_PAUSE_MILLIS,
-                    () -> isInSync(admin.ask(EncodedRequests.httpLinkStatus()), copies));
+                    () -> isInSync(admin.ask(status), copies));
         }
         long end = System.nanoTime();
         for (int i = 0; i < perSide; i++) {

@@ -88,13 +88,13 @@ public final class SearchBenchmark {
             throw new IllegalStateException(stored + " of " + configs + " were published");
         }
         try (HttpLoadConnection node = new HttpLoadConnection(loops, port)) {
-            search(node, "absent text", "NoSuchSetting");
-            search(node, "absent, of frequent letters", "toes");
-            search(node, "absent, in Chinese", "数据库");
-            search(node, "rare text", "DB-" + (configs - 1) + ".internal");
-            search(node, "frequent key", "spring.datasource.url");
-            search(node, "absent key", "spring.datasource.password");
-            search(node, "absent key whose parts are everywhere", "spring.datasource.port");
+            search(node, port, "absent text", "NoSuchSetting");
+            search(node, port, "absent, of frequent letters", "toes");
+            search(node, port, "absent, in Chinese", "数据库");
+            search(node, port, "rare text", "DB-" + (configs - 1) + ".internal");
+            search(node, port, "frequent key", "spring.datasource.url");
+            search(node, port, "absent key", "spring.datasource.password");
+            search(node, port, "absent key whose parts are everywhere", "spring.datasource.port");
         }
     }
 
@@ -105,12 +105,14 @@ public final class SearchBenchmark {
                 CONTENT.replace("NUMBER", String.valueOf(number)).replace("COMMENT", comment));
     }
 
-    private static void search(HttpLoadConnection node, String kind, String text) throws Exception {
+    private static void search(HttpLoadConnection node, int port, String kind, String text)
+            throws Exception {
         double[] millis = new double[ROUNDS];
+        byte[] request = EncodedRequests.asOperator(EncodedRequests.httpSearch(text), port);
         byte[] answer = {};
         for (int round = 0; round < ROUNDS; round++) {
             long begin = System.nanoTime();
-            answer = node.ask(EncodedRequests.httpSearch(text));
+            answer = node.ask(request);
             millis[round] = (System.nanoTime() - begin) / 1e6;
         }
         double first = millis[0];

@@ -3,6 +3,7 @@ package dev.pharos.bench.server;
 import dev.pharos.bench.connection.EncodedRequests;
 import dev.pharos.bench.connection.GrpcLoadConnection;
 import dev.pharos.bench.connection.ResponseBytes;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -116,6 +117,7 @@ public final class BenchmarkServers implements AutoCloseable {
     public Started node(String script) throws Exception {
         int port = freePort();
         Path data = Files.createTempDirectory(folder, "node");
+        OperatorLogin.register("127.0.0.1:" + port, data);
         return start(
                 List.of(script, "start", "--data", data.toString(), "--port", "" + port),
                 port,
