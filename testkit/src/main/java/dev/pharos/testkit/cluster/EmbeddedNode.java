@@ -59,8 +59,8 @@ public final class EmbeddedNode implements TestNode {
             throws IOException, SettingException {
         EmbeddedNode node = new EmbeddedNode(port);
         try {
-            String scheme = further.containsKey("server.ssl.certificate") ? "https://" : "http://";
-            node.open(data, settings(port, further), scheme, wrap);
+
+            node.open(data, settings(port, further), wrap);
             return node;
         } catch (IOException | SettingException | RuntimeException failure) {
             node.close();
@@ -84,8 +84,7 @@ public final class EmbeddedNode implements TestNode {
                                 Phrase.of("in the test"), all, SettingSource.Kind.COMMAND_LINE)));
     }
 
-    private void open(
-            Path data, LoadedSettings loaded, String scheme, UnaryOperator<NodeRuntime> wrap)
+    private void open(Path data, LoadedSettings loaded, UnaryOperator<NodeRuntime> wrap)
             throws IOException, SettingException {
         DataFolder folder = DataFolder.open(data);
         closing.push(folder);
@@ -118,7 +117,7 @@ public final class EmbeddedNode implements TestNode {
                         new PasswordHasher(/* cost= */ 4));
         NodeAssembly node = NodeAssembly.start(runtime, loaded.settings(), components);
         closing.push(node);
-        folder.writeAddresses(address(), scheme + address() + node.endpoints().context());
+        folder.writeAddresses(address(), node.endpoints().url(loaded.settings(), "127.0.0.1"));
     }
 
     @Override

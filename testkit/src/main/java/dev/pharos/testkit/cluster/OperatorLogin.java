@@ -31,11 +31,14 @@ public final class OperatorLogin {
             Pattern.compile(
                     String.join(
                             "|",
-                            ".*/v1/cs/configs\\?(.*&)?(search|export|exportV2|import|clone|delType)=.*",
+                            ".*/v1/cs/configs\\?(.*&)?(search|export|exportV2)=.*",
+                            ".*/v1/cs/configs\\?(.*&)?(import|clone|delType)=.*",
                             "GET .*/v1/cs/configs/(listener|grays).*",
-                            ".*/v[12]/cs/(history|capacity|listener|communication|ops|metrics|config/search).*",
+                            ".*/v[12]/cs/(history|capacity|listener|communication).*",
+                            ".*/v[12]/cs/(ops|metrics|config/search).*",
                             ".*/v[12]/console/namespace.*",
-                            ".*/v[12]/ns/(operator|ops)/(switches|push|log|distro/(server|client)).*",
+                            ".*/v[12]/ns/(operator|ops)/(switches|push|log).*",
+                            ".*/v[12]/ns/(operator|ops)/distro/(server|client).*",
                             ".*/v[12]/ns/(client|service/subscribers).*",
                             ".*/v[12]/(core/loader|core/ops|pharos|cmdb)/.*",
                             "(POST|PUT|DELETE) .*/v[12]/core/cluster/.*",
