@@ -8,6 +8,7 @@ import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import dev.pharos.testkit.cluster.ServerBuild;
 import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.database.NacosDatabase;
@@ -308,9 +309,12 @@ final class RollingUpgradeFaultIT {
                 .doesNotContain("warning");
     }
 
-    /** The first release cannot read accounts; after the last upgrade they need a login. */
+    /**
+     * The first release cannot read accounts, so even an administrator must wait for its last node.
+     */
     private static void assertAccountsWaitForAll(NodeProcess node, boolean isLast) {
-        String expected = isLast ? "log in first" : "runs an earlier release";
+        String expected = isLast ? "create user ok!" : "runs an earlier release";
+        String token = OperatorLogin.token(node.address()).orElseThrow();
         try (Curl curl = new Curl(node.address())) {
             Awaitility.await(expected)
                     .until(
@@ -318,6 +322,8 @@ final class RollingUpgradeFaultIT {
                                     curl.send(
                                                     "POST",
                                                     "/v1/auth/users",
+                                                    "accessToken",
+                                                    token,
                                                     "username",
                                                     "a",
                                                     "password",
