@@ -11,11 +11,14 @@ const BEFORE_LOGIN: ServerState = {
   login_page_enabled: 'true',
 };
 
-export const readState = (): Promise<ServerState> =>
-  callBare<ServerState>('GET', '/v3/console/server/state').catch((error: unknown) => {
+export async function readState(): Promise<ServerState> {
+  try {
+    return await callBare('GET', '/v3/console/server/state');
+  } catch (error) {
     if (error instanceof ApiError && error.isDenied) return BEFORE_LOGIN;
     throw error;
-  });
+  }
+}
 
 /** The console notices a node that hangs by this request, so it gives up early. */
 const CLUSTER_SILENCE_MILLIS = 10_000;

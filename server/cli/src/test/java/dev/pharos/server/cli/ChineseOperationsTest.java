@@ -64,7 +64,8 @@ final class ChineseOperationsTest {
         assertThat(run("user remove bob")).containsExactly("pharos: 用户 bob 不存在");
         assertThat(run("token create deploy --role pipelines"))
                 .contains(
-                        "pharos: 警告：角色 pipelines 还没有任何权限；请用 pharos permission grant 或在控制台的“权限控制”页面授权");
+                        "pharos: 警告：角色 pipelines 还没有任何权限；请用 pharos permission grant"
+                                + " 或在控制台的“权限控制”页面授权");
         assertThat(run("token list"))
                 .containsExactly("令牌 角色 过期时间 最近使用 来源", "deploy pipelines 永不过期 从未使用");
         assertThat(run("token revoke deploy")).containsExactly("已吊销令牌 deploy");

@@ -28,7 +28,8 @@ record Banner(
         boolean hasConsole) {
     private static final Phrase OPEN =
             new Phrase(
-                            "  access  applications in the trusted networks can read and change configurations;"
+                            "  access  applications in the trusted networks can read"
+                                    + " and change configurations;"
                                     + " to require a login, set {key}=true\n")
                     .with("key", SettingKeys.AUTH_CLIENTS);
 

@@ -126,7 +126,12 @@ public final class DataFolder implements AutoCloseable {
                     .warn(
                             "{}",
                             new Phrase(
-                                            "other users of this machine may be able to read the data folder {folder}, because Pharos cannot change the permissions of {file}. Restrict the access to the folder yourself, for example with the options of its mount")
+                                            "other users of this machine may be able"
+                                                    + " to read the data folder {folder},"
+                                                    + " because Pharos cannot change the"
+                                                    + " permissions of {file}. Restrict the"
+                                                    + " access to the folder yourself, for"
+                                                    + " example with the options of its mount")
                                     .with("folder", path)
                                     .with("file", open.getFirst()));
         }

@@ -224,7 +224,9 @@ public final class SettingKeys {
             ACCOUNTS.guard(
                     SettingKey.flag("nacos.core.auth.enabled", false),
                     "Requires clients to log in, over both gRPC and HTTP. It also requires"
-                            + " a login for the APIs v1 and v2. If false, anybody in the trusted networks can read and change services, and a configuration whose name they know.",
+                            + " a login for the APIs v1 and v2. If false, anybody in the"
+                            + " trusted networks can read and change services, and a"
+                            + " configuration whose name they know.",
                     "nacos.auth.enable");
     public static final SettingKey<Boolean> AUTH_REPORT_ONLY =
             ACCOUNTS.equal(
@@ -236,7 +238,10 @@ public final class SettingKeys {
     public static final SettingKey<Boolean> AUTH_ADMIN =
             ACCOUNTS.guard(
                     SettingKey.flag("nacos.core.auth.admin.enabled", true),
-                    "Requires a login for operators' requests in all API versions, such as searches, exports and the history. If false, callers in the trusted networks need no login for them, unless nacos.core.auth.enabled is true.",
+                    "Requires a login for operators' requests in all API versions,"
+                            + " such as searches, exports and the history. If false, callers"
+                            + " in the trusted networks need no login for them, unless"
+                            + " nacos.core.auth.enabled is true.",
                     "nacos.auth.admin.enable");
     public static final SettingKey<Boolean> AUTH_CONSOLE =
             ACCOUNTS.guard(
@@ -252,15 +257,22 @@ public final class SettingKeys {
                             new Text(
                                     TrustedNetworks::isValid,
                                     new Phrase(
-                                            "the word default, or networks such as 10.0.0.0/8, separated by commas"))),
-                    "The networks whose callers can be served without a login, also over DNS. The word 'default' stands for loopback, 10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 100.64.0.0/10, fc00::/7, link-local addresses, and the addresses of this node and of the members. To add a network, write 'default,203.0.113.0/24'. Put ! before a network to exclude it.");
+                                            "the word default, or networks such as"
+                                                    + " 10.0.0.0/8, separated by commas"))),
+                    "The networks whose callers can be served without a login, also"
+                            + " over DNS. The word 'default' stands for loopback, 10.0.0.0/8,"
+                            + " 172.16.0.0/12, 192.168.0.0/16, 100.64.0.0/10, fc00::/7,"
+                            + " link-local addresses, and the addresses of this node and of"
+                            + " the members. To add a network, write 'default,203.0.113.0/24'."
+                            + " Put ! before a network to exclude it.");
     public static final SettingKey<Boolean> FIRST_ADMIN =
             ACCOUNTS.equal(
                     SettingKey.flag("pharos.auth.first-admin", true),
                     "If true, the first start of the cluster creates the administrator 'nacos' and"
                             + " prints a random password on the terminal. If false, the first call"
                             + " of POST /v3/auth/user/admin creates the administrator, as in Nacos."
-                            + " That call needs no login in the trusted networks, so whoever makes it first becomes the"
+                            + " That call needs no login in the trusted networks, so whoever"
+                            + " makes it first becomes the"
                             + " administrator.");
     public static final SettingKey<String> TOKEN_KEY =
             ACCOUNTS.guard(
@@ -274,7 +286,11 @@ public final class SettingKeys {
     public static final SettingKey<String> SECOND_TOKEN_KEY =
             ACCOUNTS.guard(
                     SettingKey.text("pharos.auth.second-token-key", "", KEY_OR_GENERATED),
-                    "A second key whose access tokens this node accepts, so that you can change the signing key one node at a time. The node signs no tokens with the second key. The value 'generated' stands for the key that the cluster generates. Remove this setting when the change is complete.");
+                    "A second key whose access tokens this node accepts, so that you"
+                            + " can change the signing key one node at a time. The node signs"
+                            + " no tokens with the second key. The value 'generated' stands"
+                            + " for the key that the cluster generates. Remove this setting"
+                            + " when the change is complete.");
     public static final SettingKey<Duration> TOKEN_LIFE =
             ACCOUNTS.equal(
                     SettingKey.duration(
@@ -289,20 +305,24 @@ public final class SettingKeys {
     public static final SettingKey<Boolean> SERVER_IDENTITY =
             ACCOUNTS.guard(
                     SettingKey.flag("pharos.auth.server-identity", false),
-                    "Accepts the server identity of Nacos as an administrator's login. It is off by default, because many settings files have an identity that is publicly known.");
+                    "Accepts the server identity of Nacos as an administrator's"
+                            + " login. It is off by default, because many settings files have"
+                            + " an identity that is publicly known.");
     public static final SettingKey<String> IDENTITY_KEY =
             ACCOUNTS.guard(
                     SettingKey.text("nacos.core.auth.server.identity.key", "", ANY_OR_EMPTY),
                     "The name of an HTTP header that tools can send instead of logging in. A"
                             + " request has all permissions if this header contains the value of"
-                            + " nacos.core.auth.server.identity.value. This needs pharos.auth.server-identity=true.",
+                            + " nacos.core.auth.server.identity.value. This needs"
+                            + " pharos.auth.server-identity=true.",
                     "nacos.auth.identity.key");
     public static final SettingKey<String> IDENTITY_VALUE =
             ACCOUNTS.guard(
                     SettingKey.text("nacos.core.auth.server.identity.value", "", SECRET),
                     "The secret that a tool must send in an HTTP header to get all permissions"
                             + " without logging in. The name of the header is set by"
-                            + " nacos.core.auth.server.identity.key. This needs pharos.auth.server-identity=true.",
+                            + " nacos.core.auth.server.identity.key. This needs"
+                            + " pharos.auth.server-identity=true.",
                     "nacos.auth.identity.value");
 
     private static final SettingGroup LDAP = new SettingGroup("LDAP");
@@ -750,7 +770,8 @@ public final class SettingKeys {
     public static final SettingKey<Boolean> DNS_ENABLED =
             DNS.guard(
                     SettingKey.flag("nacos.naming.dns.enabled", false),
-                    "Answers DNS queries for services. DNS has no logins, so only the trusted networks get answers.");
+                    "Answers DNS queries for services. DNS has no logins, so only"
+                            + " the trusted networks get answers.");
     public static final SettingKey<Integer> DNS_PORT =
             DNS.free(
                     SettingKey.integer("nacos.naming.dns.port", 5353, "1..65535"),
@@ -1145,7 +1166,10 @@ public final class SettingKeys {
     public static final SettingKey<String> HTTP_ORIGINS =
             HTTP.guard(
                     SettingKey.text("pharos.http.origins", "", ANY_OR_EMPTY),
-                    "The origins of other web pages that may call this node without a login, and may read its responses (CORS). Separate origins such as https://portal.example by commas. The value * allows every web page.");
+                    "The origins of other web pages that may call this node without"
+                            + " a login, and may read its responses (CORS). Separate origins"
+                            + " such as https://portal.example by commas. The value * allows"
+                            + " every web page.");
     public static final SettingKey<Boolean> HTTP_ACCESS_LOG =
             HTTP.free(
                     SettingKey.flag("pharos.http.access-log", false),

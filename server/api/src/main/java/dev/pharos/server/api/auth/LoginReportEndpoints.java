@@ -19,7 +19,8 @@ public record LoginReportEndpoints(LoginReportService reports) implements Endpoi
         return List.of(
                 get(
                                 ADMIN,
-                                "Lists the clients that are refused, or would be refused if logins were required")
+                                "Lists the clients that are refused, or would be"
+                                        + " refused if logins were required")
                         .atOps("/login-report")
                         .answers(Combined.class, r -> reports.read(r.caller(), false)),
                 delete(

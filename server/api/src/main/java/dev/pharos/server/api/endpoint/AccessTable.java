@@ -26,13 +26,20 @@ public record AccessTable(
             new LoginNeed(
                     RefusalCause.LOGIN,
                     new Phrase(
-                            "user not found: log in first. Give an SDK a user name and a password. For a script, create an API token with `pharos token create`, and send it in the header 'Authorization: Bearer TOKEN'"),
+                            "user not found: log in first. Give an SDK a user name"
+                                    + " and a password. For a script, create an API token with"
+                                    + " `pharos token create`, and send it in the header"
+                                    + " 'Authorization: Bearer TOKEN'"),
                     Refusal.NO_LOGIN);
     private static final LoginNeed OF_OPERATOR =
             new LoginNeed(
                     RefusalCause.LOGIN,
                     new Phrase(
-                            "user not found: log in first. This is an administrative request, so it needs a login. Give an SDK a user name and a password. For a script, create an API token with `pharos token create`, and send it in the header 'Authorization: Bearer TOKEN'"),
+                            "user not found: log in first. This is an administrative"
+                                    + " request, so it needs a login. Give an SDK a user name"
+                                    + " and a password. For a script, create an API token with"
+                                    + " `pharos token create`, and send it in the header"
+                                    + " 'Authorization: Bearer TOKEN'"),
                     Refusal.NO_LOGIN);
 
     /**

@@ -46,7 +46,8 @@ public record McpClientEndpoints(McpService servers) implements Endpoints {
         return List.of(
                 post(
                                 APPLICATION,
-                                "Publishes a new version of an MCP server, and returns the server's id")
+                                "Publishes a new version of an MCP server, and"
+                                        + " returns the server's id")
                         .at(PATH)
                         .errors(ErrorRule.GENERIC_NOT_FOUND)
                         .takes(SENT, IS_DRAFT)

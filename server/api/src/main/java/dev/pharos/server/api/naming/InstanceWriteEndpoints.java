@@ -119,7 +119,8 @@ public record InstanceWriteEndpoints(
                         .async(Responses.okAfter(request -> adjust(request, true))),
                 patch(
                                 APPLICATION,
-                                "Changes an instance. The service name must be groupName@@serviceName")
+                                "Changes an instance. The service name must be"
+                                        + " groupName@@serviceName")
                         .at("/v2/ns/instance")
                         .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
                         .takes(

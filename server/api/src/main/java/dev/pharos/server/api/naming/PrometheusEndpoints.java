@@ -49,7 +49,8 @@ public record PrometheusEndpoints(
         Endpoint selected =
                 get(
                                 APPLICATION,
-                                "Lists the instances of a namespace or service as targets for Prometheus")
+                                "Lists the instances of a namespace or service as"
+                                        + " targets for Prometheus")
                         .at("/prometheus/namespaceId/**")
                         .takes(SELECTION)
                         .blocking(this::selected);

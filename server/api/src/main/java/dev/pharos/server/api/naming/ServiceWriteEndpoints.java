@@ -67,7 +67,8 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
                         .async(Responses.okAfter(r -> catalog.remove(r.caller(), r.get(SERVICE)))),
                 put(
                                 APPLICATION,
-                                "Sets the health check and the metadata for one cluster of a service")
+                                "Sets the health check and the metadata for one"
+                                        + " cluster of a service")
                         .at(
                                 "/v1/ns/cluster",
                                 "/v3/admin/ns/cluster",

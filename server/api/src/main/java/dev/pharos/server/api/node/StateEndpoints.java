@@ -60,7 +60,8 @@ public record StateEndpoints(
     private static final Phrase OPEN =
             new Phrase(
                     "Applications need no login, so anyone in the trusted networks can read and"
-                            + " change a configuration whose name they know. To require a login, set"
+                            + " change a configuration whose name they know. To require a"
+                            + " login, set"
                             + " nacos.core.auth.enabled=true.");
 
     private static final Param<Optional<String>> LANGUAGE =

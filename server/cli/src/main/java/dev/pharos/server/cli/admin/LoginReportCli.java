@@ -25,8 +25,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "login-report",
         description = {
-            "List the clients that the nodes have refused because a login or a permission is missing.",
-            "With pharos.auth.report-only=true, also list the clients that would be refused if logins were required."
+            "List the clients that the nodes have refused because a login or a"
+                    + " permission is missing.",
+            "With pharos.auth.report-only=true, also list the clients that would be"
+                    + " refused if logins were required."
         },
         footer = {
             "  pharos login-report",
@@ -129,7 +131,10 @@ public final class LoginReportCli implements Callable<Integer> {
                     new Phrase("The node {node} has recorded requests since {time}.");
             case OFF ->
                     new Phrase(
-                            "The node {node} has recorded refusals since {time}. To also find the clients that would be refused if logins were required, set pharos.auth.report-only=true, and restart the node.");
+                            "The node {node} has recorded refusals since {time}. To"
+                                    + " also find the clients that would be refused if logins"
+                                    + " were required, set pharos.auth.report-only=true, and"
+                                    + " restart the node.");
             case UNKNOWN ->
                     new Phrase(
                             "The node {node} has not answered. It is unreachable, or runs"

@@ -41,7 +41,8 @@ public final class PermissionCli {
                 index = "1",
                 paramLabel = "RESOURCE",
                 description =
-                        "NAMESPACE:GROUP:*, NAMESPACE:GROUP:config/DATA_ID or NAMESPACE:GROUP:naming/SERVICE; * is a wildcard.")
+                        "NAMESPACE:GROUP:*, NAMESPACE:GROUP:config/DATA_ID or"
+                                + " NAMESPACE:GROUP:naming/SERVICE; * is a wildcard.")
         private String resource = "";
 
         @Parameters(
@@ -99,7 +100,9 @@ public final class PermissionCli {
             return command.negative(
                     named.describe(
                             new Phrase(
-                                    "pharos: the role {role} has no permission {action} on {resource}; see pharos permission list")));
+                                    "pharos: the role {role} has no permission"
+                                            + " {action} on {resource}; see pharos permission"
+                                            + " list")));
         }
         node.requireSuccess(node.delete(PERMISSIONS, named.form()));
         command.result(json -> members(json, permission));

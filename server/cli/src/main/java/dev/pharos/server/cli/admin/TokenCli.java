@@ -56,7 +56,10 @@ public final class TokenCli {
         for (String role : token.texts("rolesWithoutPermissions")) {
             command.note(
                     new Phrase(
-                                    "pharos: warning: the role {role} has no permissions yet; grant them with pharos permission grant, or on the console's page Access")
+                                    "pharos: warning: the role {role} has no"
+                                            + " permissions yet; grant them with pharos"
+                                            + " permission grant, or on the console's page"
+                                            + " Access")
                             .with("role", role));
         }
         command.result(json -> json.members(token));

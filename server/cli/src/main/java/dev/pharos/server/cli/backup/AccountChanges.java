@@ -40,7 +40,8 @@ record AccountChanges(AccessView before, AccessView backup) {
                 changes.add(
                         about(
                                 new Phrase(
-                                        "the restore changes the roles of the user {name} to: {roles}"),
+                                        "the restore changes the roles of the user"
+                                                + " {name} to: {roles}"),
                                 user.name(),
                                 user.roles()));
             }
@@ -56,13 +57,15 @@ record AccountChanges(AccessView before, AccessView backup) {
                         backup,
                         before,
                         new Phrase(
-                                "the restore brings back the permission {action} on {resource} of the role {role}")));
+                                "the restore brings back the permission {action} on"
+                                        + " {resource} of the role {role}")));
         changes.addAll(
                 onlyIn(
                         before,
                         backup,
                         new Phrase(
-                                "the restore removes the permission {action} on {resource} of the role {role}")));
+                                "the restore removes the permission {action} on"
+                                        + " {resource} of the role {role}")));
         return changes;
     }
 
@@ -87,14 +90,18 @@ record AccountChanges(AccessView before, AccessView backup) {
                 changes.add(
                         about(
                                 new Phrase(
-                                        "the restore brings back the API token {name} (roles: {roles}). If you revoked it after the backup, revoke it again after the start"),
+                                        "the restore brings back the API token"
+                                                + " {name} (roles: {roles}). If you revoked it"
+                                                + " after the backup, revoke it again after"
+                                                + " the start"),
                                 token.name(),
                                 token.roles()));
             } else if (!old.get().roles().equals(token.roles())) {
                 changes.add(
                         about(
                                 new Phrase(
-                                        "the restore changes the roles of the API token {name} to: {roles}"),
+                                        "the restore changes the roles of the API"
+                                                + " token {name} to: {roles}"),
                                 token.name(),
                                 token.roles()));
             }

@@ -33,7 +33,8 @@ final class AccessNotes {
         notes.add(
                 new Phrase(
                         "callers outside the trusted networks, which are loopback"
-                                + " and the private networks by default. To add a network, set pharos.auth.trusted-networks=default,NETWORK"));
+                                + " and the private networks by default. To add a network, set"
+                                + " pharos.auth.trusted-networks=default,NETWORK"));
         notes.add(
                 new Phrase(
                         "web pages of other origins. List the origins that you"

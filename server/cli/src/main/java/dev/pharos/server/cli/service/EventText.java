@@ -50,9 +50,11 @@ final class EventText {
         Phrase text =
                 entry.action().equals("r")
                         ? new Phrase(
-                                "refused reads from {client}: {count} in total, the last at {time} ({reason})")
+                                "refused reads from {client}: {count} in total, the"
+                                        + " last at {time} ({reason})")
                         : new Phrase(
-                                "refused registrations or heartbeats from {client}: {count} in total, the last at {time} ({reason})");
+                                "refused registrations or heartbeats from {client}:"
+                                        + " {count} in total, the last at {time} ({reason})");
         return text.with("client", client.name())
                 .with("count", entry.refused())
                 .with("time", Words.time(entry.lastAt()))

@@ -78,7 +78,10 @@ final class LoginFeatures {
                 .warn(
                         "{}",
                         new Phrase(
-                                        "{key} is set, so this node accepts the access tokens of two keys. Remove the setting when the change of the signing key is complete")
+                                        "{key} is set, so this node accepts the"
+                                                + " access tokens of two keys. Remove the"
+                                                + " setting when the change of the signing key"
+                                                + " is complete")
                                 .with("key", SettingKeys.SECOND_TOKEN_KEY));
         var sessions = accounts.sessions();
         timer.start(

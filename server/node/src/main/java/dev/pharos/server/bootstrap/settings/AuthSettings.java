@@ -98,7 +98,8 @@ public record AuthSettings(Settings settings) {
             throw loaded.invalid(
                     SettingKeys.TOKEN_KEY,
                     new Phrase(
-                                    "at least {min} bytes in Base64, or no value so that the cluster generates a key")
+                                    "at least {min} bytes in Base64, or no value so"
+                                            + " that the cluster generates a key")
                             .with("min", TokenSigner.KEY_MIN));
         }
     }
@@ -135,7 +136,10 @@ public record AuthSettings(Settings settings) {
         if (hasIdentity() && !settings.of(SettingKeys.SERVER_IDENTITY)) {
             notes.add(
                     new Phrase(
-                                    "{key} is not used. Give tools an API token instead. If a tool must send the server identity, choose a secret value, and set pharos.auth.server-identity=true")
+                                    "{key} is not used. Give tools an API token"
+                                            + " instead. If a tool must send the server"
+                                            + " identity, choose a secret value, and set"
+                                            + " pharos.auth.server-identity=true")
                             .with("key", SettingKeys.IDENTITY_KEY));
         }
         if (settings.of(SettingKeys.AUTH_REPORT_ONLY) && settings.of(SettingKeys.AUTH_CLIENTS)) {

@@ -47,7 +47,9 @@ final class RefusedClientsTest {
                 .doesNotContain("shop");
         assertThat(asAdmin("GET", "/actuator/prometheus"))
                 .contains(
-                        "pharos_refused_requests_total{address=\"127.0.0.1\",application=\"shop\",cause=\"login\"} 2");
+                        "pharos_refused_requests_total{address=\"127.0.0.1\","
+                                + "application=\"shop\",cause=\"login\"}"
+                                + " 2");
         await().untilAsserted(
                         () ->
                                 assertThat(asAdmin("GET", HEALTH))

@@ -106,7 +106,8 @@ final class DecisionLogTest {
                         "refused remove config=public/g/logged gray=beta by=127.0.0.1 reason=\"gray"
                                 + " version beta of public/g/logged not found\"",
                         "create-namespace id=logged name=logged by=127.0.0.1 user=(operator)",
-                        "refused create-namespace id=logged name=logged by=127.0.0.1 user=(operator)"
+                        "refused create-namespace id=logged name=logged by=127.0.0.1"
+                                + " user=(operator)"
                                 + " reason=\"namespace logged: it exists already\"")
                 .doesNotHaveDuplicates();
     }

@@ -155,7 +155,8 @@ final class EndpointsDocTest {
                 (subject, rows) -> {
                     text.append("\n### ").append(subject);
                     text.append(
-                            "\n| paths and their rows | purpose | parameters | login as |\n|---|---|---|---|\n");
+                            "\n| paths and their rows | purpose | parameters | login"
+                                    + " as |\n|---|---|---|---|\n");
                     rows.forEach(
                             (cells, paths) ->
                                     text.append(

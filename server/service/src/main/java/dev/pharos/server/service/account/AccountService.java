@@ -361,7 +361,10 @@ public final class AccountService {
                     "resource",
                     permission.resource(),
                     new Phrase(
-                            "NAMESPACE:GROUP:*, NAMESPACE:GROUP:config/DATA_ID, NAMESPACE:GROUP:naming/SERVICE or NAMESPACE:*:ai/*, such as dev:*:* for a whole namespace; the only wildcard is *"));
+                            "NAMESPACE:GROUP:*, NAMESPACE:GROUP:config/DATA_ID,"
+                                    + " NAMESPACE:GROUP:naming/SERVICE or NAMESPACE:*:ai/*,"
+                                    + " such as dev:*:* for a whole namespace; the only"
+                                    + " wildcard is *"));
         }
         if (!permission.hasAction()) {
             throw FaultException.invalid("action", permission.action(), new Phrase("r, w or rw"));

@@ -570,8 +570,12 @@ public enum FindingKind {
             OBSERVER,
             "clients ({count} in total) were refused in the last ten minutes, because they lack a"
                     + " login or a permission: {names}",
-            "run `pharos login-report` to see each client with the reason, and give each client the missing login or permission.\n"
-                    + "Then run `pharos login-report --clear`. For a client outside the trusted networks, you can add its network to pharos.auth.trusted-networks instead. If you do not know the clients, close"
+            "run `pharos login-report` to see each client with the reason, and give"
+                    + " each client the missing login or permission.\n"
+                    + "Then run `pharos login-report --clear`. For a client outside the"
+                    + " trusted networks, you can add its network to"
+                    + " pharos.auth.trusted-networks instead. If you do not know the clients,"
+                    + " close"
                     + " the ports to them in your firewall"),
     ACCOUNTS_MISSING(
             BROKEN,
@@ -584,7 +588,10 @@ public enum FindingKind {
                     + " account with its old password: `pharos user add NAME --role ROLE"
                     + " --password-stdin`.\n"
                     + "Give the roles their permissions with `pharos permission grant`, wait a"
-                    + " minute, and run `pharos config recover`. The password of an API token is its secret. An older SDK, such as Java 1.4, logs in again only when its token expires, so do not restart it. If no data was lost, correct the"
+                    + " minute, and run `pharos config recover`. The password of an API token"
+                    + " is its secret. An older SDK, such as Java 1.4, logs in again only when"
+                    + " its token expires, so do not restart it. If no data was lost, correct"
+                    + " the"
                     + " logins of the clients that `pharos login-report` lists"),
     TOKEN_KEY_PUBLISHED(
             ADVICE,
@@ -837,7 +844,8 @@ public enum FindingKind {
                     + "Pharos serves such a row unless its src_user is nacos_namespace_migrate",
             "check the rows, and set the tenant_id to 'public' for each configuration that you"
                     + " still need.\n"
-                    + "Then disable the remaining rows with this statement, which keeps their contents:"
+                    + "Then disable the remaining rows with this statement, which keeps their"
+                    + " contents:"
                     + " UPDATE {place} SET data_id = CONCAT(id, ':', group_id, ':', data_id),"
                     + " group_id = '' WHERE id IN ({ids}). To keep a gray release, start"
                     + " it again afterwards"),
