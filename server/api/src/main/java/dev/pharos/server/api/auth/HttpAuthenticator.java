@@ -114,8 +114,10 @@ public record HttpAuthenticator(
                         .resource()
                         .map(resource -> Needed.of(reads ? Action.READ : Action.WRITE, resource))
                         .orElse(login);
-            } catch (FaultException | InvalidJsonException _) {
+            } catch (FaultException _) {
                 return login; // A parameter is invalid.
+            } catch (InvalidJsonException _) {
+                return login; // The body is invalid.
             }
         }
     }
