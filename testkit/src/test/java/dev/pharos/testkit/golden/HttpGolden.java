@@ -60,8 +60,8 @@ final class HttpGolden {
     private static final boolean AS_PROCESSES = Boolean.getBoolean("tests.long");
 
     /**
-     * Settings of the recorded servers: their address, which details they show, and that they keep
-     * no unconfirmed instances.
+     * Settings of the recorded servers: their address, which details they show, that they keep no
+     * unconfirmed instances, and that they allow every origin.
      */
     private static final Map<String, String> AS_RECORDED =
             Map.of(
@@ -72,7 +72,9 @@ final class HttpGolden {
                     "pharos.auth.first-admin",
                     "false",
                     "pharos.registry.unconfirmed-max",
-                    "0");
+                    "0",
+                    "pharos.http.origins",
+                    "*");
 
     private static final Map<String, String> WITHOUT_LOGIN =
             Map.of(

@@ -74,7 +74,7 @@ final class ChineseOperationsTest {
                 .anyMatch(line -> line.endsWith(" 吊销 API 令牌 deploy"));
         assertThat(run("webhook remove ops")).containsExactly("pharos: Webhook ops 不存在");
         assertThat(run("encryption status")).containsExactly("名为 cipher-* 的配置均以明文存储");
-        assertThat(run("login-report")).contains("报告不完整，可能遗漏了部分客户端。");
+        assertThat(run("login-report")).contains("这段时间内没有客户端被拒绝。");
     }
 
     @Test
