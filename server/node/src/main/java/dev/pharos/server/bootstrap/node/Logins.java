@@ -9,6 +9,7 @@ import dev.pharos.server.bootstrap.settings.AuthSettings;
 import dev.pharos.server.cluster.query.PeerLoginReports;
 import dev.pharos.server.service.account.LoginReportService;
 import dev.pharos.server.service.account.RefusalLog;
+import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.spi.finding.FindingWatch;
 import dev.pharos.server.spi.login.LoginReport;
 
@@ -27,7 +28,8 @@ record Logins(
     static Logins start(NodeCore node) {
         AccountServices accounts = node.services().accounts();
         AuthSettings settings = node.componentSettings().auth();
-        var own = new OwnAddresses(node.runtime(), node.endpoints().host());
+        String announced = node.settings().of(SettingKeys.ANNOUNCED_ADDRESS);
+        var own = new OwnAddresses(node.runtime(), announced);
         AccessTable table =
                 settings.table(
                         address ->

@@ -11,9 +11,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
- * The addresses of this node's network interfaces, and the address that it announces. Addresses can
- * change, so a lookup has the interfaces read again in the background, at most once a second. The
- * class is thread-safe, and a lookup never blocks.
+ * The addresses of this node's network interfaces, and the address that its settings announce.
+ * Addresses can change, so a lookup has the interfaces read again in the background, at most once a
+ * second. The class is thread-safe, and a lookup never blocks.
  */
 final class OwnAddresses {
     private static final long FRESH_MILLIS = 1_000;
