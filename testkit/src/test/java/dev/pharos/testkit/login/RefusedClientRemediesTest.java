@@ -41,13 +41,18 @@ final class RefusedClientRemediesTest {
             Path password = Files.writeString(folder.resolve("password"), "old-password\n");
             String add =
                     missing.command("user add").replace("NAME", "shop").replace("ROLE", "apps");
-            List<String> fromFile = List.of("sh", "-c", "exec \"$@\" <\"$0\"", password.toString());
-            Cli.Result added =
-                    Cli.runAsProcess(
-                            fromFile,
-                            (add + " --data " + site.data)
-                                    .substring("pharos ".length())
-                                    .split(" ", -1));
+            String created = site.cliAsOperator("token create op --role ROLE_ADMIN").text();
+            List<String> loggedIn =
+                    List.of(
+                            "env",
+                            "PHAROS_USER=op",
+                            "PHAROS_PASSWORD=" + created.substring(created.lastIndexOf(' ') + 1),
+                            "sh",
+                            "-c",
+                            "exec \"$@\" <\"$0\"",
+                            password.toString());
+            String line = add.substring("pharos ".length()) + " --server " + site.node.address();
+            Cli.Result added = Cli.runAsProcess(loggedIn, line.split(" ", -1));
             assertThat(added.status()).as(added.text()).isZero();
             missing.run("permission grant", "apps", "public:*:*", "r");
             missing.run("config recover");

@@ -351,8 +351,11 @@ final class ImportTest {
                                     URI.create("http://" + node.address() + target)
                                             .toURL()
                                             .openConnection();
-                    passed.setRequestProperty(
-                            "accessToken", OperatorLogin.token(node.address()).orElseThrow());
+                    // The server stands in for a Nacos whose API v1 needs no login.
+                    if (target.contains("/v1/")) {
+                        passed.setRequestProperty(
+                                "accessToken", OperatorLogin.token(node.address()).orElseThrow());
+                    }
                     int status = passed.getResponseCode();
                     boolean isStale =
                             target.contains("dataId=stale") && !target.matches(".*(show|beta)=.*");
