@@ -69,8 +69,10 @@ public final class RpcAccess {
                                 .orElse(Needed.login(type));
                 default -> Needed.login(type);
             };
-        } catch (FaultException | InvalidJsonException _) {
-            return Needed.login(type); // A field is invalid.
+        } catch (FaultException _) {
+            return Needed.login(type); // A name is invalid.
+        } catch (InvalidJsonException _) {
+            return Needed.login(type); // A field has the wrong type.
         }
     }
 
