@@ -492,8 +492,9 @@ final class ClusterMembershipTest {
     @Test
     void remainsAMemberIfItsStateFileCannotBeWritten() throws IOException {
         List<TestNode> all = startThree();
-        Path inTheWay = folder.resolve("node0").resolve("cluster.new");
-        Files.createDirectory(inTheWay);
+        // The node would delete an empty folder, as it deletes a leftover temporary file.
+        Path inTheWay = folder.resolve("node0").resolve("cluster.new/in the way");
+        Files.createDirectories(inTheWay);
         testCluster.write(0, testCluster.list(0, 1, 2, 3));
         TestNode fourth = testCluster.start(3, "d", testCluster.list(0, 1, 2, 3));
         awaitVoters(List.of(fourth), "a", "b", "c", "d");
