@@ -99,6 +99,13 @@ START SLAVE
         run(inOwnWords(change));
     }
 
+    /** Returns the privilege with which an account sees whether the server replicates. */
+    public String replicationPrivilege() {
+        return rows("", "SELECT VERSION()").getFirst().getFirst().contains("MariaDB")
+                ? "SLAVE MONITOR"
+                : "REPLICATION CLIENT";
+    }
+
     public void stopReplication() {
         run(inOwnWords("STOP SLAVE"));
     }

@@ -20,10 +20,11 @@ public record ReplicatedPair(DatabaseServer first, DatabaseServer second) implem
         MariaDb second = MariaDb.start(folder.resolve("second"), "--log-bin", "--server-id=2");
         second.replicateFrom(first, first.logPosition());
         fill(first);
+        first.run("GRANT " + first.replicationPrivilege() + " ON *.* TO operator");
+        String grants = "SHOW GRANTS FOR operator";
         await("the replica")
-                .until(
-                        () -> second.rows("", "SELECT 1 FROM mysql.db WHERE user = 'operator'"),
-                        seen -> !seen.isEmpty());
+                .ignoreExceptions()
+                .until(() -> second.rows("", grants), first.rows("", grants)::equals);
         return new ReplicatedPair(first, second);
     }
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes under writers, while their database fails over and its old primary returns. */
 @Tag("all")
@@ -31,6 +32,10 @@ final class DatabaseFailoverFaultIT {
     @TempDir private Path folder;
 
     private NodeCluster start(List<? extends DatabaseServer> servers) {
+        return NodeCluster.start(folder.resolve("nodes"), 3, flags(servers));
+    }
+
+    private static String[] flags(List<? extends DatabaseServer> servers) {
         List<String> flags =
                 new ArrayList<>(
                         List.of(
@@ -40,7 +45,7 @@ final class DatabaseFailoverFaultIT {
         for (int i = 1; i < servers.size(); i++) {
             flags.add("--set=db.url." + i + "=" + servers.get(i).url("nacos"));
         }
-        return NodeCluster.start(folder.resolve("nodes"), 3, flags.toArray(String[]::new));
+        return flags.toArray(String[]::new);
     }
 
     private static String doctor(NodeProcess node) {
@@ -203,6 +208,53 @@ final class DatabaseFailoverFaultIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void accountChangesOfThePromotedServerCount(boolean isBehind) {
+        try (ReplicatedPair pair = ReplicatedPair.start(DatabaseKind.MYSQL, folder);
+                NodeProcess node =
+                        NodeProcess.start(
+                                folder.resolve("node"),
+                                flags(List.of(pair.first(), pair.second())))) {
+            String data = "--data=" + node.folder().resolve("data");
+            String users = "SELECT username FROM users WHERE username IN ('ann', 'bob')";
+            assertThat(Cli.run("user", "add", "boss", "--admin", data).status()).isZero();
+            assertThat(Cli.run("user", "add", "ann", data).status()).isZero();
+            await().until(() -> pair.second().rows("nacos", users), rows -> rows.size() == 1);
+            pair.second().promote();
+            if (isBehind) {
+                assertThat(Cli.run("user", "add", "bob", data).status()).isZero();
+                await().until(() -> pair.first().rows("nacos", users), rows -> rows.size() == 2);
+            }
+
+            pair.second().run("DELETE FROM nacos.users WHERE username = 'ann'");
+            pair.first().kill();
+
+            await().until(
+                            () -> Cli.run("user", "list", data).text(),
+                            seen -> !seen.contains("ann"));
+            List<List<String>> kept = isBehind ? List.of(List.of("bob")) : List.of();
+            await().until(() -> pair.second().rows("nacos", users), kept::equals);
+        }
+    }
+
+    @Test
+    void lastNodePublishesOnlyIfTheOtherNodesHaveStopped() {
+        try (ReplicatedPair pair = ReplicatedPair.start(DatabaseKind.MYSQL, folder);
+                NodeCluster cluster = start(List.of(pair.first()))) {
+            NodeProcess last = cluster.nodes().getFirst();
+            List<NodeProcess> others = cluster.nodes().subList(1, 3);
+            last.curl().publishUntilAccepted("g", "a", "one");
+
+            others.forEach(NodeProcess::freeze);
+            awaitRefusal(last, "the majority of the nodes is silent");
+            last.curl().awaitContent("g", "a", "one");
+
+            others.forEach(NodeProcess::kill);
+            last.curl().publishUntilAccepted("g", "a", "two");
+        }
+    }
+
     @Test
     void nodeDoesNotFailOverWhileAnotherNodeMayUseThePrimary() {
         try (ReplicatedPair pair = ReplicatedPair.start(DatabaseKind.MYSQL, folder);
@@ -220,8 +272,8 @@ final class DatabaseFailoverFaultIT {
 
             nodes.getLast().freeze();
             pair.first().kill();
+            // The other two nodes fail over when the lease of the frozen node has ended.
             awaitRefusal(nodes.get(1), "too few nodes answer");
-            runRemedy(nodes.subList(0, 2));
             cutOff.curl().publishUntilAccepted("g", "a", "two");
 
             pair.first().restart();

@@ -262,6 +262,8 @@ final class MasterChangeTest {
             first.kill();
 
             // The other node has made the second server the primary.
+            awaitHeld(node);
+            first.restart();
             node.awaitText("a", "kept");
             assertThat(node.findings().now())
                     .filteredOn(one -> one.name().equals("changes-lost"))

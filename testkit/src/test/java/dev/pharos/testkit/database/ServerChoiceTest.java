@@ -29,8 +29,6 @@ final class ServerChoiceTest {
         pair = ReplicatedPair.start(DatabaseKind.MYSQL, folder);
         first = (MariaDb) pair.first();
         second = (MariaDb) pair.second();
-        // Only MariaDB tells every account whether it replicates.
-        first.run("GRANT REPLICATION CLIENT ON *.* TO operator");
     }
 
     @AfterEach
@@ -74,6 +72,8 @@ final class ServerChoiceTest {
             pair.awaitCopied();
 
             first.kill();
+            second.stopReplication();
+            await().until(() -> findings(node), seen -> seen.contains("database-failover-held"));
             node.awaitRefusal("still a replica");
             second.promote();
             node.awaitWritable();
@@ -132,7 +132,7 @@ final class ServerChoiceTest {
 
     @Test
     @Tag("all")
-    void refusesAReplicaAndThenTheOldPrimaryBehindOneAddress() throws Exception {
+    void refusesTheOldPrimaryBehindOneAddress() throws Exception {
         try (DatabaseProxy proxy = DatabaseProxy.start(first.port());
                 StorageNode node =
                         StorageNode.start(
@@ -140,10 +140,9 @@ final class ServerChoiceTest {
                                 new MemoryCopy())) {
             node.publish("a", "one");
             pair.awaitCopied();
-            proxy.switchTo(second.port());
-            node.awaitRefusal("still a replica");
             second.promote();
-            node.awaitWritable();
+            proxy.switchTo(second.port());
+            await().until(() -> findings(node), List.of("database-failed-over")::equals);
             node.publish("a", "two");
 
             proxy.switchTo(first.port());
@@ -202,14 +201,15 @@ final class ServerChoiceTest {
 
     @Test
     @Tag("all")
-    void failsOverBetweenPrimariesThatReplicateFromEachOther() throws Exception {
+    void operatorChoosesBetweenPrimariesThatReplicateFromEachOther() throws Exception {
         first.replicateFrom(second, second.logPosition());
         MemoryCopy copy = new MemoryCopy();
         try (StorageNode node = StorageNode.start(both(), copy)) {
             node.publish("a", "one");
             pair.awaitCopied();
             first.kill();
-            await().until(() -> findings(node), seen -> seen.contains("database-failed-over"));
+            await().until(() -> findings(node), seen -> seen.contains("database-failover-held"));
+            assertThat(node.log().recovery().writeBack()).isZero();
             node.publish("a", "two");
         }
         first.restart();
@@ -220,22 +220,52 @@ final class ServerChoiceTest {
         }
     }
 
-    /** MySQL does not tell this account whether it replicates, but it tells of a promotion. */
     @Test
     @Tag("all")
-    void refusesTheReplicaWithAnAccountThatHasNoGlobalPrivilege() throws Exception {
-        first.run("REVOKE REPLICATION CLIENT ON *.* FROM operator");
+    void stopsWritingToAPrimaryThatBecomesAReplica() throws Exception {
+        try (StorageNode node = StorageNode.start(both())) {
+            node.publish("a", "one");
+            pair.awaitCopied();
+            second.promote();
+            first.replicateFrom(second, second.logPosition());
+            await().until(() -> findings(node), seen -> seen.contains("database-failed-over"));
+            node.publish("a", "two");
+        }
+        assertThat(second.rows("nacos", CONTENTS)).containsExactly(List.of("two"));
+    }
+
+    @Test
+    @Tag("all")
+    void asksTheOperatorIfTheAccountCannotSeeThePromotion() throws Exception {
+        first.run("REVOKE " + first.replicationPrivilege() + " ON *.* FROM operator");
         try (StorageNode node = StorageNode.start(both())) {
             node.publish("a", "one");
             pair.awaitCopied();
             first.kill();
-            node.awaitRefusal("a replica");
-            assertThatThrownBy(() -> node.publish("a", "refused"))
-                    .hasMessageContaining("a replica");
-
             second.promote();
-            node.awaitWritable();
+            node.awaitRefusal("does not prove that it was promoted");
+            assertThatThrownBy(() -> node.publish("a", "refused"))
+                    .hasMessageContaining("REPLICATION CLIENT");
+
+            await().until(() -> findings(node), seen -> seen.contains("database-failover-held"));
+            assertThat(node.log().recovery().writeBack()).isZero();
             node.publish("a", "two");
+        }
+        assertThat(second.rows("nacos", CONTENTS)).containsExactly(List.of("two"));
+    }
+
+    @Test
+    void firstStartWaitsForTheDatabaseThatIsDown() throws Exception {
+        try (StorageNode former = StorageNode.start(both())) {
+            second.promote();
+            former.publish("a", "one");
+        }
+        second.run("DROP TABLE IF EXISTS nacos.pharos_state, nacos.pharos_change");
+        first.kill();
+        try (StorageNode node = StorageNode.start(both())) {
+            node.awaitRefusal("another listed server is unreachable");
+            first.restart();
+            node.awaitText("a", "one");
         }
     }
 }

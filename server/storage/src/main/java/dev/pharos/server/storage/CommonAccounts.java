@@ -17,12 +17,16 @@ public interface CommonAccounts {
      */
     AccessView load() throws IOException;
 
-    /** Returns the {@link Primary#term} at the last sync, or 0 if it is unknown. */
-    default long term() throws IOException {
-        return 0;
+    /** The {@link Primary#term} and the revision of the accounts at a sync. */
+    record Synced(long term, long revision) {
+        public static final Synced UNKNOWN = new Synced(0, 0);
     }
 
-    default void saveTerm(long term) throws IOException {}
+    default Synced synced() throws IOException {
+        return Synced.UNKNOWN;
+    }
+
+    default void saveSynced(Synced synced) throws IOException {}
 
     /**
      * Returns the accounts that a restore with {@code --keep-database} has dropped, and forgets

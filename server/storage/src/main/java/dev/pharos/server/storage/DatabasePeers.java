@@ -5,12 +5,10 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import dev.pharos.server.spi.log.Freshness;
-import dev.pharos.server.spi.store.ClusterStore.Position;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -125,49 +123,30 @@ public record DatabasePeers(
      * Asks the other nodes about their database servers. Blocks for less than a second.
      *
      * @param newPrimary asks the nodes for the promise to write only to this server
-     * @param databaseId the database that nodes of older releases are assumed to use
      */
-    public PeerAnswers askServers(OptionalLong newPrimary, long databaseId) {
+    public PeerAnswers askServers(OptionalLong newPrimary) {
         List<NodeId> all = others.get();
         int size = Math.max(members.getAsInt(), all.size() + 1);
         List<NodeId> running = all.stream().filter(node -> !network.isStopped(node)).toList();
         Map<String, ServerUse> uses = new ConcurrentHashMap<>();
         running.stream()
-                .filter(node -> network.reaches(node) && levelOf.applyAsInt(node) > 0)
+                .filter(network::reaches)
                 .map(
                         node ->
-                                askServer(node, newPrimary, databaseId)
+                                askServer(node, newPrimary)
                                         .thenAccept(use -> uses.put(network.nameOf(node), use))
                                         .exceptionally(_ -> null)
                                         .toCompletableFuture())
                 .toList()
                 .forEach(CompletableFuture::join);
         int stopped = all.size() - running.size();
-        return new PeerAnswers(
-                uses, size - 1 - stopped - uses.size(), 2 * (uses.size() + 1) > size);
+        return new PeerAnswers(uses, size - 1 - stopped - uses.size(), size);
     }
 
-    private CompletionStage<ServerUse> askServer(
-            NodeId node, OptionalLong newPrimary, long databaseId) {
-        if (levelOf.applyAsInt(node) < FeatureLevel.DATABASE_REVISIONS.number()) {
-            return CompletableFuture.completedStage(
-                    ServerUse.ofOlderRelease(Position.start(databaseId)));
-        }
-        // Release 0.6.0 ignores the question, and answers with its revision.
-        return network.request(
-                        node,
-                        Topic.DATABASE_REVISION,
-                        encode(newPrimary.orElse(0)),
-                        SERVER_QUESTION)
-                .thenApply(
-                        answer ->
-                                answer.length >= ServerUse.BYTES
-                                        ? ServerUse.decode(answer)
-                                        : ServerUse.ofOlderRelease(
-                                                new Position(
-                                                        databaseId,
-                                                        decode(answer),
-                                                        Optional.empty())));
+    private CompletionStage<ServerUse> askServer(NodeId node, OptionalLong newPrimary) {
+        byte[] question = encode(newPrimary.orElse(0));
+        return network.request(node, Topic.DATABASE_REVISION, question, SERVER_QUESTION)
+                .thenApply(ServerUse::decode);
     }
 
     private static byte[] encode(long revision) {

@@ -11,13 +11,13 @@ import java.util.function.Predicate;
  *
  * @param uses the answers, by the address of the node
  * @param silent the number of members that have not answered, but may be running
- * @param isMajority whether this node and the members that have answered form a majority
+ * @param members the number of members, including this node
  */
-public record PeerAnswers(Map<String, ServerUse> uses, int silent, boolean isMajority) {
-    public static final PeerAnswers STANDALONE = new PeerAnswers(Map.of(), 0, true);
+public record PeerAnswers(Map<String, ServerUse> uses, int silent, int members) {
+    public static final PeerAnswers STANDALONE = new PeerAnswers(Map.of(), 0, 1);
 
     /** The answers of a cluster that this node has not connected to yet. */
-    public static final PeerAnswers UNKNOWN = new PeerAnswers(Map.of(), 1, false);
+    public static final PeerAnswers UNKNOWN = new PeerAnswers(Map.of(), 2, 3);
 
     /** Returns the address of a node whose answer meets the condition. */
     public Optional<String> find(Predicate<ServerUse> condition) {
@@ -36,8 +36,13 @@ public record PeerAnswers(Map<String, ServerUse> uses, int silent, boolean isMaj
         return List.copyOf(uses.values());
     }
 
-    /** Returns whether a majority has answered, and all other members have stopped. */
-    public boolean isComplete() {
-        return isMajority && silent == 0;
+    /** Returns whether this node and the members that have answered form a majority. */
+    public boolean isMajority() {
+        return 2 * (uses.size() + 1) > members;
+    }
+
+    /** Returns whether the silent members could have failed over without this node. */
+    public boolean isMajoritySilent() {
+        return 2 * silent > members;
     }
 }

@@ -7,8 +7,7 @@ package dev.pharos.server.storage;
  * @param predecessorId the id that the database had before an operator's last decision, or 0
  * @param term a number that each failover increases, or 0 if no primary was recorded yet
  * @param server a hash that identifies the server, or the whole group of a Galera member
- * @param isReplica whether the primary also replicates from another server, as each of two
- *     primaries does that replicate from each other
+ * @param isReplica whether the server was set up to replicate when it became the primary
  */
 public record Primary(
         long databaseId, long predecessorId, long term, long server, boolean isReplica) {

@@ -17,12 +17,7 @@ import java.util.UUID;
 public record ServerUse(
         Primary primary, Position position, OptionalLong process, OptionalLong promised) {
     private static final byte VERSION = 1;
-    static final int BYTES = 2 + 10 * Long.BYTES;
-
-    /** Describes a node of release 0.6.0, which tells only its revision. */
-    static ServerUse ofOlderRelease(Position position) {
-        return new ServerUse(Primary.NONE, position, OptionalLong.empty(), OptionalLong.empty());
-    }
+    private static final int BYTES = 2 + 10 * Long.BYTES;
 
     byte[] encode() {
         UUID operation = position.operation().orElse(new UUID(0, 0));

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Scanner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,18 +73,19 @@ public record CommonAccountsFile(Path path) implements CommonAccounts {
     }
 
     @Override
-    public long term() throws IOException {
+    public Synced synced() throws IOException {
         Path file = termFile();
-        try {
-            return Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : 0;
-        } catch (NumberFormatException _) { // The next sync replaces a damaged file.
-            return 0;
+        try (Scanner in = new Scanner(Files.exists(file) ? Files.readString(file) : "")) {
+            // The next sync replaces a damaged file.
+            return new Synced(
+                    in.hasNextLong() ? in.nextLong() : 0, in.hasNextLong() ? in.nextLong() : 0);
         }
     }
 
     @Override
-    public void saveTerm(long term) throws IOException {
-        AtomicFile.replaceDurably(termFile(), file -> Files.writeString(file, term + "\n"));
+    public void saveSynced(Synced synced) throws IOException {
+        String line = synced.term() + " " + synced.revision() + "\n";
+        AtomicFile.replaceDurably(termFile(), file -> Files.writeString(file, line));
     }
 
     private Path termFile() {

@@ -24,8 +24,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +58,8 @@ public final class AccountSync {
      */
     private static final int CONFIRMATION_TICKS = 5;
 
+    private static final int BASELINES_MAX = 16;
+
     private final NodeRuntime runtime;
     private final NacosAccounts nacosAccounts;
     private final AccountLog accounts;
@@ -65,6 +69,9 @@ public final class AccountSync {
 
     /** The messages that have already been logged, so that each is logged only once. */
     private final Set<String> logged = new HashSet<>();
+
+    /** The latest states in which both sides agreed, by the revision of the tables. */
+    private final NavigableMap<Long, Map<AccountItem, String>> baselines = new TreeMap<>();
 
     private boolean isFirst = true;
     private boolean isWaiting;
@@ -223,14 +230,15 @@ public final class AccountSync {
         Map<AccountItem, String> here = items(view);
         Map<AccountItem, String> there = AccountItem.of(found.users(), found.permissions());
         Set<String> excluded = excluded(found.users(), common, view);
+        if (found.isBehind()) {
+            // The promoted server lacks some syncs, so its own changes are the differences from an
+            // earlier baseline. Without such a baseline, the cluster wins.
+            baselines.tailMap(found.revision(), false).clear();
+            common.clear();
+            common.putAll(baselines.isEmpty() ? there : baselines.lastEntry().getValue());
+        }
         for (Map<AccountItem, String> side : List.of(common, here, there)) {
             side.keySet().removeIf(item -> isExcluded(item, excluded, found.hasPermissions()));
-        }
-        if (found.hasFailedOver()) {
-            // A replica that was behind would bring back old passwords and revoked rights. So each
-            // difference counts as a change in the cluster.
-            common.clear();
-            common.putAll(there);
         }
         RecentRemovals removed = RecentRemovals.since(comparedEntry, view);
         there.forEach(
@@ -246,7 +254,7 @@ public final class AccountSync {
         for (Change change : changes) {
             boolean isMade = change.isOfTables() ? adopt(change) : write(tables, change);
             made += isMade ? 1 : 0;
-            if (isMade && found.hasFailedOver()) {
+            if (isMade && found.isBehind() && !change.isOfTables()) {
                 LOG.warn(
                         "the accounts differed on the new primary of the database, so"
                                 + " this change was written to it: {}",
@@ -256,9 +264,15 @@ public final class AccountSync {
                     isMade ? change.value() : Optional.ofNullable(common.get(change.item()));
             value.ifPresent(one -> next.put(change.item(), one));
         }
+        boolean isNew = !items(AccountItem.toView(next)).equals(items(former));
+        long revision = isNew || made > 0 ? tables.advance() : found.revision();
         tables.commit();
-        if (!next.equals(items(former))) {
+        if (isNew) {
             nacosAccounts.rememberCommon(AccountItem.toView(next));
+        }
+        baselines.put(revision, next);
+        if (baselines.size() > BASELINES_MAX) {
+            baselines.pollFirstEntry();
         }
         if (made > 0) {
             LOG.info(

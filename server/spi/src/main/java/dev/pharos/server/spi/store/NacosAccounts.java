@@ -35,14 +35,16 @@ public interface NacosAccounts {
      *
      * @param hasPermissions whether the database has a table for permissions. Nacos 1.1 has no such
      *     table.
-     * @param hasFailedOver whether another server has become the primary since this node's last
-     *     sync. That server may lack the newest rows.
+     * @param revision the number of syncs that these tables have recorded
+     * @param isBehind whether the database has failed over to a server that lacks this node's last
+     *     sync
      */
     record Accounts(
             List<User> users,
             List<Permission> permissions,
             boolean hasPermissions,
-            boolean hasFailedOver) {
+            long revision,
+            boolean isBehind) {
         public Accounts {
             users = List.copyOf(users);
             permissions = List.copyOf(permissions);
@@ -60,6 +62,9 @@ public interface NacosAccounts {
          * Applies a change to the tables. Returns the reason if the database rejects the change.
          */
         Optional<String> write(AccessCommand change) throws IOException;
+
+        /** Counts this sync in the tables, and returns the new revision. */
+        long advance() throws IOException;
 
         /** Commits all changes. */
         void commit() throws IOException;

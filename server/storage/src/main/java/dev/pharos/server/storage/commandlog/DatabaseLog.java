@@ -93,7 +93,7 @@ public final class DatabaseLog implements DatabaseStore {
                         applier::served,
                         guard,
                         this,
-                        new SafeguardTable(writable, this::refusal));
+                        new SafeguardTable(writable, worker.status()::refusal));
         this.scanner = new ExternalChangeScanner(this, dependencies);
         this.purger = new HistoryPurger(writable);
         this.copy =
@@ -159,7 +159,7 @@ public final class DatabaseLog implements DatabaseStore {
 
     @Override
     public Optional<Fault> refusal() {
-        return worker.status().refusal();
+        return worker.status().publicationRefusal();
     }
 
     @Override

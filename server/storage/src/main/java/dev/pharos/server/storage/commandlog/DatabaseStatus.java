@@ -101,6 +101,8 @@ final class DatabaseStatus implements Session.Progress {
 
     private volatile boolean isLocked;
 
+    private volatile Optional<Fault> cutOff = Optional.empty();
+
     DatabaseStatus(NodeRuntime runtime, WaitRule rule) {
         this.rule = rule;
         rule.setOutage(true);
@@ -280,8 +282,18 @@ final class DatabaseStatus implements Session.Progress {
                 OTHER_NODE);
     }
 
+    /** Sets why this node must not publish, although its database server would accept that. */
+    void setCutOff(Optional<Fault> reason) {
+        cutOff = reason;
+    }
+
+    /** Returns why this node refuses publications now, or empty if it accepts them. */
+    Optional<Fault> publicationRefusal() {
+        return refusal().or(() -> cutOff);
+    }
+
     private Optional<Fault> obstacle() {
-        return refusal().or(() -> Optional.of(LOCKED).filter(_ -> isLocked));
+        return publicationRefusal().or(() -> Optional.of(LOCKED).filter(_ -> isLocked));
     }
 
     private Fault overloaded(WaitRule.Wait wait) {

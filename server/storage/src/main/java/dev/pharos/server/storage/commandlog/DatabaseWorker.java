@@ -166,10 +166,7 @@ final class DatabaseWorker {
                         status::hasFailed);
         this.newConnections =
                 new NewConnectionCheck(
-                        runtime,
-                        connector,
-                        () -> status.refusal().isEmpty(),
-                        choice::haveOthersMoved);
+                        runtime, connector, () -> status.refusal().isEmpty(), choice);
         this.freshness = new DatabaseFreshness(runtime, () -> applier.position().revision());
         this.writer =
                 new GroupWriter(runtime, queue, applier, changes, status, this::readWhileLocked);
@@ -222,8 +219,7 @@ final class DatabaseWorker {
     }
 
     void exchange(DatabasePeers with) {
-        freshness.join(with, signal::release, choice::answer);
-        choice.join(with);
+        freshness.join(with, signal::release, choice.join(with));
     }
 
     Freshness freshness() {
@@ -482,7 +478,12 @@ final class DatabaseWorker {
         // Discards the wake-up signals for work that is already done. They would only cause
         // needless queries.
         signal.drainPermits();
-        boolean hasWrites = queue.hasDue(runtime.nanos()) && !status.hasFailed();
+        boolean isDue = queue.hasDue(runtime.nanos());
+        if (isDue && !choice.mayPublish()) {
+            choice.askPeers(); // The lease may have ended only because this node was paused.
+        }
+        status.setCutOff(choice.whyCutOff());
+        boolean hasWrites = isDue && !status.hasFailed() && choice.mayPublish();
         if (!hasWrites && !barriers.hasNew() && !freshness.isHinted() && !closing.isDone()) {
             pause(settings.poll());
         }
@@ -510,7 +511,9 @@ final class DatabaseWorker {
      * succeeded.
      */
     private List<Submission> nextGroup() {
-        return status.hasFailed() || !isConfirmed() ? List.of() : queue.take(runtime.nanos());
+        return status.hasFailed() || !isConfirmed() || !choice.mayPublish()
+                ? List.of()
+                : queue.take(runtime.nanos());
     }
 
     /** Returns whether the server was confirmed as the primary after the last reload. */

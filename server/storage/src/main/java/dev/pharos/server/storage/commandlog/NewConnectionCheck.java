@@ -9,6 +9,7 @@ import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Server;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.dialect.SqlErrors;
+import dev.pharos.server.storage.primary.ServerChoice;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import java.util.function.BooleanSupplier;
  * Detects that the database address now leads to a different writable server. After a failover, a
  * proxy or a DNS name directs new connections to the new master, but existing connections stay with
  * the old master. Without this check, the node would use the old master for as long as that server
- * runs.
+ * runs. The check also notices a server that has lost its role.
  *
  * <p>Each check opens a new connection. So the checks also notice a database that refuses new
  * connections while it keeps the open ones, for example after a change of the password.
@@ -35,7 +36,7 @@ final class NewConnectionCheck implements AutoCloseable {
     private final NodeRuntime runtime;
     private final BooleanSupplier isWorking;
     private final Connector connector;
-    private final BooleanSupplier haveOthersMoved;
+    private final ServerChoice choice;
 
     /**
      * The database server that {@link DatabaseWorker} is connected to. Its name and read-only state
@@ -52,14 +53,13 @@ final class NewConnectionCheck implements AutoCloseable {
      * Creates a watch for the database address of this connector.
      *
      * @param isWorking tells whether the open connection of {@link DatabaseWorker} works
-     * @param haveOthersMoved tells whether the other nodes use another server
      */
     NewConnectionCheck(
             NodeRuntime runtime,
             Connector connector,
             BooleanSupplier isWorking,
-            BooleanSupplier haveOthersMoved) {
-        this.haveOthersMoved = haveOthersMoved;
+            ServerChoice choice) {
+        this.choice = choice;
         this.isWorking = isWorking;
         this.runtime = runtime;
         this.connector = connector;
@@ -96,13 +96,13 @@ final class NewConnectionCheck implements AutoCloseable {
     }
 
     private void check(Server before) {
-        if (haveOthersMoved.getAsBoolean() && connected.equals(Optional.of(before))) {
-            hasSwitched = true;
-        }
+        choice.askPeers();
         try (Session session = connector.open()) {
             Server now = Server.of(session);
             if (now.isWritable() && !now.equals(before)) {
                 hasSwitched = true;
+            } else if (now.equals(before)) {
+                choice.checkRole(session);
             }
             forgetFailures();
         } catch (SQLException e) {

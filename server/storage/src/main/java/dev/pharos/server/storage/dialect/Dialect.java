@@ -249,18 +249,6 @@ public enum Dialect {
     }
 
     /**
-     * Returns queries for the name of the group whose members all have the same data. The name is
-     * in the second column. A server outside of such a group returns no name.
-     */
-    public List<String> groupNames() {
-        return this == MYSQL
-                ? List.of(
-                        "SHOW GLOBAL STATUS LIKE 'wsrep_cluster_state_uuid'",
-                        "SHOW GLOBAL VARIABLES LIKE 'group_replication_group_name'")
-                : List.of();
-    }
-
-    /**
      * Returns queries for a name of the server that a restart does not change, with the best query
      * first. The name is in the second column. Not every server can answer each query.
      */

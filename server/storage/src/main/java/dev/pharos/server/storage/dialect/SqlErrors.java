@@ -67,6 +67,15 @@ public final class SqlErrors {
      */
     public static final Codes UNSUPPORTED = new Codes(Set.of(1105, 1235, 1305), Set.of());
 
+    /** A loadable function of MySQL refuses to run in the present state of the server. */
+    public static final Codes FUNCTION_REFUSES = new Codes(Set.of(1123), Set.of());
+
+    /**
+     * A proxy sends the statements of one connection to several servers. MySQL Router uses 4501,
+     * and ProxySQL 9006.
+     */
+    private static final Codes SPLITS_CONNECTIONS = new Codes(Set.of(4501, 9006), Set.of());
+
     /** A hint names an index that somebody has dropped or renamed. */
     public static final Codes INDEX_GONE = new Codes(Set.of(1176), Set.of());
 
@@ -296,6 +305,14 @@ public final class SqlErrors {
             return STANDBY;
         }
         String english = message(e);
+        if (SPLITS_CONNECTIONS.match(e)) {
+            return new Phrase(
+                            "the proxy splits reads and writes, but Pharos needs the primary for"
+                                    + " all statements ({error}). With MySQL Router, use the"
+                                    + " read-write port 6446. With ProxySQL, use an account that"
+                                    + " no query rule sends to a replica")
+                    .with("error", english);
+        }
         return e instanceof Phrase.Source own
                 ? own.phrase().withEnglish(english)
                 : ForeignText.of(english, e);

@@ -5,8 +5,9 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.storage.connection.ReloadRefusedException;
+import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,13 +20,22 @@ final class FailoverReport {
     private final NodeRuntime runtime;
     private final Findings findings;
     private final String commandOptions;
-    private long failovers;
-    private Optional<Findings.Finding> held = Optional.empty();
+    private final Duration catchUpTime;
 
-    FailoverReport(NodeRuntime runtime, Findings findings, String commandOptions) {
+    private long failovers;
+
+    /** The process and the progress of the server that was refused last. */
+    private List<Long> refused = List.of();
+
+    private long refusedSinceNanos;
+    private boolean isHolding;
+
+    FailoverReport(
+            NodeRuntime runtime, Findings findings, String commandOptions, Duration catchUpTime) {
         this.runtime = runtime;
         this.findings = findings;
         this.commandOptions = commandOptions;
+        this.catchUpTime = catchUpTime;
     }
 
     synchronized void failedOver(String place, ServerState server, long term) {
@@ -39,35 +49,44 @@ final class FailoverReport {
         runtime.after(SHOWN, runtime.tasks(), () -> expire(number));
     }
 
-    void moved(String place) {
-        LOG.info("this node now uses another address of the same primary: address={}", place);
-    }
-
     private synchronized void expire(long number) {
         if (number == failovers) {
             findings.withdraw(FindingKind.DATABASE_FAILED_OVER, PLACE.english());
         }
     }
 
-    /** Asks for a decision, and returns the exception that refuses the server. */
-    synchronized ReloadRefusedException hold(String place, Phrase reason) {
+    /**
+     * Returns the exception that refuses a server. It asks for a decision only after the server has
+     * stopped catching up, because the primary may just be restarting.
+     */
+    synchronized SQLException refuse(String place, ServerState server, Phrase reason) {
+        List<Long> state = List.of(server.process(), server.progress());
+        if (!state.equals(refused)) {
+            release();
+            refused = state;
+            refusedSinceNanos = runtime.awakeNanos();
+        }
+        if (runtime.awakeNanos() - refusedSinceNanos < catchUpTime.toNanos()) {
+            return new ServerRefusedException(reason);
+        }
         Findings.Finding finding =
                 FindingKind.FAILOVER_HELD
                         .at(PLACE)
                         .with("server", place)
                         .with("reason", reason)
                         .with("options", commandOptions);
-        held = Optional.of(finding);
+        isHolding = true;
         findings.report(finding);
         return new ReloadRefusedException(reason, finding.remedyText());
     }
 
     synchronized boolean isHolding() {
-        return held.isPresent();
+        return isHolding;
     }
 
     synchronized void release() {
-        held.ifPresent(one -> findings.withdraw(one.kind(), one.place()));
-        held = Optional.empty();
+        findings.withdraw(FindingKind.FAILOVER_HELD, PLACE.english());
+        refused = List.of();
+        isHolding = false;
     }
 }

@@ -5,28 +5,27 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Identifies a server across its restarts. All members of a Galera cluster or of a replication
- * group have the same name, because their data cannot diverge.
- *
- * @param hash is never 0
+ * Identifies a server across its restarts. All working members of a Galera cluster or of a
+ * replication group have the same name, because their data cannot diverge.
  */
-record ServerName(long hash, boolean isGroup) {
-    /** Reads the name, and may end the transaction. */
-    static ServerName of(Session session) throws SQLException {
-        for (String query : session.dialect().groupNames()) {
-            Optional<String> group = find(session, query);
-            if (group.isPresent()) {
-                return new ServerName(hash(group.get()), true);
-            }
-        }
-        for (String query : session.dialect().serverNames()) {
+final class ServerName {
+    private ServerName() {}
+
+    /** Returns a hash of the name, which is never 0. May end the transaction. */
+    static long of(Session session, Role role) throws SQLException {
+        List<String> queries =
+                role == Role.MEMBER
+                        ? List.of(Role.GALERA, Role.GROUP)
+                        : session.dialect().serverNames();
+        for (String query : queries) {
             Optional<String> name = find(session, query);
             if (name.isPresent()) {
-                return new ServerName(hash(name.get()), false);
+                return hash(name.get());
             }
         }
         throw new SQLException("the server does not tell its name");

@@ -1,83 +1,48 @@
 package dev.pharos.server.storage.primary;
 
-import dev.pharos.server.spi.store.ClusterStore.Position;
 import dev.pharos.server.storage.Primary;
-import dev.pharos.server.storage.changelog.ChangeLog;
-import dev.pharos.server.storage.changelog.OwnTables;
-import dev.pharos.server.storage.changelog.PrimaryRows;
 import dev.pharos.server.storage.connection.Server;
-import dev.pharos.server.storage.connection.Session;
-import dev.pharos.server.storage.connection.TableColumns;
-import java.sql.SQLException;
-import java.util.List;
 
 /**
  * The state of the server at one address of the database.
  *
  * @param address the index of the address
+ * @param name the {@link ServerName}
  * @param recorded the primary that the tables of this server name
- * @param lacksChanges whether the server lacks a change that a node has applied
  * @param progress the server's revision, up to the highest revision that a node has applied
+ * @param writers the number of other nodes that write to this server
  */
 record ServerState(
         int address,
         Server server,
-        ServerName name,
-        Replication replication,
+        Role role,
+        long name,
         Primary recorded,
-        boolean lacksChanges,
-        long progress) {
+        Data data,
+        long progress,
+        long writers) {
 
-    /** Examines a server without writing to it. {@code applied} has the positions of the nodes. */
-    static ServerState read(int address, Session session, List<Position> applied)
-            throws SQLException {
-        Server server = Server.of(session);
-        ServerName name = ServerName.of(session);
-        Replication replication =
-                server.isWritable() && !name.isGroup()
-                        ? Replication.of(session)
-                        : Replication.STOPPED;
-        Primary recorded = Primary.NONE;
-        boolean lacksChanges = false;
-        long progress = 0;
-        if (OwnTables.exist(session, TableColumns.read(session))) {
-            recorded = PrimaryRows.read(session);
-            lacksChanges = lacks(session, recorded.databaseId(), applied);
-            long newest = applied.stream().mapToLong(Position::revision).max().orElse(0);
-            progress = Math.min(newest, ChangeLog.end(session).revision());
-        }
-        session.rollback();
-        return new ServerState(
-                address, server, name, replication, recorded, lacksChanges, progress);
-    }
-
-    /** Returns whether the server lacks a position. Positions in other databases do not count. */
-    static boolean lacks(Session session, long databaseId, List<Position> applied)
-            throws SQLException {
-        for (Position one : applied) {
-            if (one.databaseId() == databaseId && !ChangeLog.contains(session, one)) {
-                return true;
-            }
-        }
-        return false;
+    /** Which changes a server has. The values are sorted from the best to the worst. */
+    enum Data {
+        COMPLETE,
+        /** The server has no configurations, and no node knows a change that it lacks. */
+        EMPTY,
+        /** The server lacks a change that a node has applied. */
+        BEHIND
     }
 
     long process() {
         return ServerName.hash(server.process());
     }
 
-    boolean isNamedBy(Primary primary) {
-        return primary.names(name.hash());
-    }
-
     /** Returns whether this server was the primary before a failover, and does not know of it. */
     boolean wasReplacedBy(Primary newest) {
-        return isNamedBy(recorded) && recorded.term() < newest.term() && !isNamedBy(newest);
+        return recorded.names(name) && recorded.term() < newest.term() && !newest.names(name);
     }
 
     /** Returns the record that makes this server the primary. */
-    Primary asPrimary(long term, boolean isReplica) {
+    Primary asPrimary(long term) {
         return new Primary(
-                recorded.databaseId(), recorded.predecessorId(), term, name.hash(), isReplica);
+                recorded.databaseId(), recorded.predecessorId(), term, name, role == Role.REPLICA);
     }
 }

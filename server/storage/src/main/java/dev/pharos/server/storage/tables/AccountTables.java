@@ -15,7 +15,9 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.store.NacosAccounts;
 import dev.pharos.server.storage.CommonAccounts;
+import dev.pharos.server.storage.CommonAccounts.Synced;
 import dev.pharos.server.storage.changelog.AccountLock;
+import dev.pharos.server.storage.changelog.AccountRevisionRow;
 import dev.pharos.server.storage.changelog.OwnTables;
 import dev.pharos.server.storage.changelog.PrimaryRows;
 import dev.pharos.server.storage.connection.Connector;
@@ -123,8 +125,8 @@ public record AccountTables(
 
         private boolean hasPermissions;
 
-        /** The term of the primary, as {@link #read} has found it. */
-        private long term;
+        /** The state of the tables, which is unknown until they record a primary. */
+        private Synced found = Synced.UNKNOWN;
 
         private OpenTables(Session session) {
             this.session = session;
@@ -139,14 +141,18 @@ public record AccountTables(
                     return Optional.empty();
                 }
                 hasPermissions = columns.has("permissions");
-                term = OwnTables.exist(session, columns) ? PrimaryRows.read(session).term() : 0;
-                long syncedTerm = file.term();
+                if (OwnTables.exist(session, columns)) {
+                    long term = PrimaryRows.read(session).term();
+                    found = new Synced(term, AccountRevisionRow.read(session));
+                }
+                Synced last = file.synced();
                 return Optional.of(
                         new Accounts(
                                 users(session),
                                 hasPermissions ? permissions(session) : List.of(),
                                 hasPermissions,
-                                syncedTerm > 0 && term > syncedTerm));
+                                found.revision(),
+                                found.term() > last.term() && found.revision() < last.revision()));
             } catch (SQLException e) {
                 throw failure(e);
             }
@@ -249,14 +255,27 @@ public record AccountTables(
         }
 
         @Override
+        public long advance() throws IOException {
+            try {
+                if (found.term() > 0 && session.isWritable()) {
+                    found = new Synced(found.term(), found.revision() + 1);
+                    AccountRevisionRow.write(session, found.revision());
+                }
+                return found.revision();
+            } catch (SQLException e) {
+                throw failure(e);
+            }
+        }
+
+        @Override
         public void commit() throws IOException {
             try {
                 session.commit();
             } catch (SQLException e) {
                 throw failure(e);
             }
-            if (term > 0 && term != file.term()) {
-                file.saveTerm(term);
+            if (found.term() > 0 && !found.equals(file.synced())) {
+                file.saveSynced(found);
             }
         }
 
