@@ -92,7 +92,13 @@ function Laggards({ counts, namesConfigs }: { counts: Counts; namesConfigs: bool
               <code>{plain(one.ip)}</code>
               {one.app !== '' && <span>{plain(one.app)}</span>}
               {namesConfigs && <span>{plain(one.dataId)}</span>}
-              <Tag>{one.away ? t('Was told, and has not asked again') : t('Has not fetched it yet')}</Tag>
+              <Tag>
+                {one.pending
+                  ? t('Has not listened since it has connected')
+                  : one.away
+                    ? t('Was told, and has not asked again')
+                    : t('Has not fetched it yet')}
+              </Tag>
             </li>
           ))}
           {unnamed > 0 && <li>{t('and {count} more', { count: unnamed })}</li>}

@@ -40,7 +40,18 @@ export default function RecoveryPage() {
     return config.versions.find((one) => one.md5 === md5 && canReturn(one))?.md5;
   };
   const chosen = configs.filter((one) => chosenOf(one) !== undefined);
-  const silentNodes = preview.data?.silentNodes ?? [];
+  const { silentNodes = [], pendingClients = 0, overflowed = false } = preview.data ?? {};
+  const gaps = [
+    silentNodes.length > 0 &&
+      t('The list is incomplete, because these nodes did not answer or run an older release: {nodes}', {
+        nodes: silentNodes.join(', '),
+      }),
+    pendingClients > 0 &&
+      t('The list is incomplete, because {count} {count:client has|clients have} not listened again yet.', {
+        count: pendingClients,
+      }),
+    overflowed && t('The list is incomplete, because the limits of holds were reached.'),
+  ].filter((gap) => gap !== false);
 
   const recoverChosen = async () => {
     setResults([]);
@@ -128,20 +139,14 @@ export default function RecoveryPage() {
           {t('Recover {count} …', { count: chosen.length })}
         </Button>
       </Heading>
-      {results.length + silentNodes.length > 0 && (
+      {results.length + gaps.length > 0 && (
         <div className="findings recovery-notes">
           {results.map((one) => (
             <Outcome key={one.namespaceId} {...one} />
           ))}
-          {silentNodes.length > 0 && (
-            <Alert
-              showIcon
-              type="warning"
-              title={t('The list is incomplete, because these nodes did not answer or run an older release: {nodes}', {
-                nodes: silentNodes.join(', '),
-              })}
-            />
-          )}
+          {gaps.map((gap) => (
+            <Alert key={gap} showIcon type="warning" title={gap} />
+          ))}
         </div>
       )}
       <DataTable<HeldConfig>

@@ -203,8 +203,7 @@ final class ServerChoiceTest {
     @Tag("all")
     void operatorChoosesBetweenPrimariesThatReplicateFromEachOther() throws Exception {
         first.replicateFrom(second, second.logPosition());
-        MemoryCopy copy = new MemoryCopy();
-        try (StorageNode node = StorageNode.start(both(), copy)) {
+        try (StorageNode node = StorageNode.start(both())) {
             node.publish("a", "one");
             pair.awaitCopied();
             first.kill();
@@ -213,7 +212,7 @@ final class ServerChoiceTest {
             node.publish("a", "two");
         }
         first.restart();
-        try (StorageNode node = StorageNode.start(both(), copy)) {
+        try (StorageNode node = StorageNode.start(both())) {
             node.publish("a", "three");
             assertThat(second.rows("nacos", CONTENTS)).containsExactly(List.of("three"));
             assertThat(findings(node)).isEmpty();

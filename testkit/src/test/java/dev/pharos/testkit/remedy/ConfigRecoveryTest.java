@@ -195,7 +195,8 @@ final class ConfigRecoveryTest {
         assertThat(recover("--apply", "--plan", plan).text()).contains("differ from the plan");
         assertThat(recover("--discard", "--apply", "--plan", plan).text())
                 .contains("differ from the plan");
-        assertThat(post("app.yaml", md5("a: 2"), "")).contains("no client with this content");
+        assertThat(post("app.yaml", md5("a: 2"), ""))
+                .contains("no client listens with this content");
         assertThat(post("app.yaml", md5("a: 1"), md5("old")))
                 .contains("has changed since the preview");
         assertThat(isStored(APP)).isFalse();

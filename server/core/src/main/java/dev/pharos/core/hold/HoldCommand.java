@@ -16,18 +16,23 @@ public sealed interface HoldCommand extends Command<Outcome> {
     @Override
     default Declaration declaration() {
         return switch (this) {
-            case Add _ -> declare(Audit.LOG_FILE, "add-holds");
-            case Remove _ -> declare(Audit.LOG_FILE, "remove-holds");
+            case Add _ -> declare(FeatureLevel.HOLDS, Audit.LOG_FILE, "add-holds");
+            case AddOwners _ -> declare(FeatureLevel.LOGOUTS, Audit.LOG_FILE, "add-hold-owners");
+            case Remove _ -> declare(FeatureLevel.HOLDS, Audit.LOG_FILE, "remove-holds");
             case Release(List<ConfigKey> keys) ->
                     declare(
+                            FeatureLevel.HOLDS,
                             Audit.TRAIL,
                             new Phrase("release-holds configs={configs}")
                                     .with("configs", ConfigKey.briefPhrase(keys)));
         };
     }
 
-    /** Records the holds that a node has begun for its listeners. */
+    /** Records the holds that a node has begun for its listeners, or has ended. */
     record Add(List<Hold> holds) implements HoldCommand {}
+
+    /** Records which applications have announced the contents of holds. */
+    record AddOwners(List<HoldOwners> owners) implements HoldCommand {}
 
     /** Removes holds that have ended by a publication or by their time limit. */
     record Remove(List<ConfigKey> keys) implements HoldCommand {}
@@ -35,11 +40,8 @@ public sealed interface HoldCommand extends Command<Outcome> {
     /** Records an operator's consent that the listeners follow the store. */
     record Release(List<ConfigKey> keys) implements HoldCommand {}
 
-    private static Declaration declare(Audit audit, Object line) {
+    private static Declaration declare(FeatureLevel level, Audit audit, Object line) {
         return new Declaration(
-                FeatureLevel.HOLDS,
-                new Right.Admin(new Phrase("held configurations")),
-                audit,
-                () -> line);
+                level, new Right.Admin(new Phrase("held configurations")), audit, () -> line);
     }
 }

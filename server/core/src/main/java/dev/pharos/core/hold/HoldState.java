@@ -24,6 +24,8 @@ public final class HoldState implements Subject.State<HoldCommand, HoldView> {
     public Outcome apply(HoldCommand command) {
         switch (command) {
             case HoldCommand.Add add -> add.holds().forEach(hold -> view = view.with(hold));
+            case HoldCommand.AddOwners add ->
+                    add.owners().forEach(owners -> view = view.withOwners(owners));
             case HoldCommand.Remove remove ->
                     remove.keys().forEach(key -> view = view.without(key));
             case HoldCommand.Release release ->

@@ -86,7 +86,10 @@ public final class BackupRestorer {
         Optional<Path> aside = moveAside(folder.path());
         Files.move(fresh.resolve(folder.log().getFileName()), folder.log());
         folder.setNodeId(id);
-        if (isLoss) {
+        if (isLoss && policy == RestorePolicy.KEEP) {
+            // The database keeps its configurations, so it shows whether they are lost.
+            new StoreBeginningFile(folder.path()).markEmpty();
+        } else if (isLoss) {
             new StoreBeginningFile(folder.path()).markRestored();
         }
         new PendingRestore(folder.path(), policy, backup.toAbsolutePath().toString()).write();

@@ -1,10 +1,9 @@
 package dev.pharos.server.folder;
 
 import dev.pharos.server.files.AtomicFile;
+import dev.pharos.server.service.hold.StoreKnowledge;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.OptionalLong;
 
 /**
  * The file that records when the store of configurations began: when its first node started on an
@@ -13,10 +12,11 @@ import java.util.OptionalLong;
 public record StoreBeginningFile(Path folder) {
     private static final String NAME = "store-began";
     private static final String EMPTY = "empty";
+    private static final String INTACT = "intact";
     private static final String RESTORED = "restored";
 
     /** Records that the folder is empty. The node writes the time when it first takes clients. */
-    void markEmpty() throws IOException {
+    public void markEmpty() throws IOException {
         AtomicFile.write(folder, NAME, EMPTY);
     }
 
@@ -28,33 +28,37 @@ public record StoreBeginningFile(Path folder) {
         AtomicFile.write(folder, NAME, RESTORED);
     }
 
-    /**
-     * Returns the beginning in milliseconds since 1970. At the first start, the beginning is now.
-     *
-     * @param isTakeover whether the node has found a database that only Nacos has written. An empty
-     *     folder has then lost nothing.
-     * @return the beginning, or empty for an established store
-     */
-    public OptionalLong begin(long nowMillis, boolean isTakeover) throws IOException {
-        String text = DataFolder.read(folder, NAME).orElse("");
-        if (text.equals(EMPTY) && isTakeover) {
-            delete();
-            return OptionalLong.empty();
-        }
-        if (text.isEmpty()) {
-            return OptionalLong.empty();
+    /** Returns whether the folder is new, and the node has not looked at its store yet. */
+    public boolean isEmpty() throws IOException {
+        return read().equals(EMPTY);
+    }
+
+    /** Records that the new folder has found configurations in the database. */
+    public void markIntact() throws IOException {
+        AtomicFile.write(folder, NAME, INTACT);
+    }
+
+    /** Returns the beginning for {@link StoreKnowledge}. At the first start, that is now. */
+    public long begin(long nowMillis) throws IOException {
+        String text = read();
+        if (text.isEmpty() || text.equals(INTACT)) {
+            return text.isEmpty() ? StoreKnowledge.ESTABLISHED : StoreKnowledge.INTACT;
         }
         long stored = parse(text);
         if (stored > nowMillis) {
             write(nowMillis);
         }
-        return OptionalLong.of(Math.min(stored, nowMillis));
+        return Math.min(stored, nowMillis);
     }
 
     /** Returns whether the store began after this time, or has not begun yet. */
     public boolean isAfter(long millis) throws IOException {
-        String text = DataFolder.read(folder, NAME).orElse("");
-        return !text.isEmpty() && parse(text) > millis;
+        String text = read();
+        return !text.isEmpty() && !text.equals(INTACT) && parse(text) > millis;
+    }
+
+    private String read() throws IOException {
+        return DataFolder.read(folder, NAME).orElse("");
     }
 
     private static long parse(String text) {
@@ -63,9 +67,5 @@ public record StoreBeginningFile(Path folder) {
 
     public void write(long millis) throws IOException {
         AtomicFile.write(folder, NAME, Long.toString(millis));
-    }
-
-    private void delete() throws IOException {
-        Files.delete(folder.resolve(NAME));
     }
 }

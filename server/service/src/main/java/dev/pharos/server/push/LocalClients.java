@@ -73,6 +73,11 @@ public record LocalClients(
     }
 
     @Override
+    public CompletionStage<List<PendingListener>> pendingListeners() {
+        return CompletableFuture.completedStage(dispatcher.pendingListeners().now());
+    }
+
+    @Override
     public CompletionStage<Map<ConfigKey, String>> listenedFrom(String ip) {
         return dispatcher.watchedBy(ip);
     }

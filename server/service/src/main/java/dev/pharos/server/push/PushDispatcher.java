@@ -66,6 +66,7 @@ public final class PushDispatcher {
 
     private final NodeRuntime runtime;
     private final AnsweredPolls answeredPolls;
+    private final PendingListeners pendingListeners;
     private final PushSettings settings;
     private final Executor loop;
     private final PushRetries serviceRetries;
@@ -139,6 +140,7 @@ public final class PushDispatcher {
     public PushDispatcher(NodeRuntime runtime, PushSettings settings, PushMeter meter) {
         this.runtime = runtime;
         this.answeredPolls = new AnsweredPolls(runtime);
+        this.pendingListeners = new PendingListeners(runtime);
         this.settings = settings;
         this.loop = runtime.loop("push");
         this.serviceRetries =
@@ -417,6 +419,10 @@ public final class PushDispatcher {
     /** Returns the listeners of a configuration. */
     public CompletionStage<List<PushChannel>> watchers(ConfigKey key) {
         return query(() -> watchersOf(key));
+    }
+
+    public PendingListeners pendingListeners() {
+        return pendingListeners;
     }
 
     public AnsweredPolls answeredPolls() {

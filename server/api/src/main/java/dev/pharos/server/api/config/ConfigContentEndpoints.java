@@ -22,6 +22,7 @@ import dev.pharos.server.api.json.ResultCode;
 import dev.pharos.server.api.response.ConfigResponses;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.api.response.ResultsV1;
+import dev.pharos.server.service.config.Application;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
@@ -36,6 +37,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Serves the content of a configuration to HTTP clients. A client that matches a gray release gets
@@ -88,10 +90,12 @@ public record ConfigContentEndpoints(NodeRuntime runtime, ConfigService configs)
                         .immediate(this::readV3));
     }
 
-    /** Serves a read. If the configuration is lost, a Node.js client first waits for a moment. */
+    /** Serves a read. A Node.js client whose read is held first waits for a moment. */
     private CompletionStage<HttpResponse> readV1OrPause(Request request) {
+        Supplier<Application> application =
+                () -> Application.of(request.caller(), request.get(READER));
         if (!request.caller().agent().startsWith(NODE_JS_AGENT)
-                || !configs.listeners().holds().isLost(request.get(KEY))) {
+                || !configs.listeners().holds().protects(request.get(KEY), application)) {
             return CompletableFuture.completedStage(readV1(request));
         }
         var paused = new CompletableFuture<Request>();

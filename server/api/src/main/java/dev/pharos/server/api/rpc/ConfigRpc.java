@@ -15,11 +15,14 @@ import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.rpc.RpcCall.Answerer;
+import dev.pharos.server.service.config.Application;
 import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.Holds;
 import dev.pharos.server.service.config.ListenedConfig;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.client.ClientCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,9 +67,49 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
     private CompletionStage<Payload> query(RpcCall call) {
         Optional<String> tag = call.text("tag");
         ConfigKey key = key(call.json());
-        call.client().delayFetched(key);
         ConfigReader reader = reader(call, tag);
-        Optional<ConfigView.SelectedVersion> found = configs.select(call.caller(), key, reader);
+        call.client().delayFetched(key);
+        Optional<ConfigView.SelectedVersion> found =
+                configs.selectStored(call.caller(), key, reader);
+        if (tag.isPresent() || !configs.listeners().holds().isPossible(key)) {
+            return answer(call, tag, key, reader, found);
+        }
+        RpcCall bare = call.withoutBody();
+        return isHeld(call, key, Application.of(call.caller(), reader))
+                .thenCompose(
+                        isHeld -> {
+                            if (isHeld) {
+                                throw ConfigService.held(key);
+                            }
+                            return answer(
+                                    bare,
+                                    tag,
+                                    key,
+                                    reader,
+                                    configs.selectStored(bare.caller(), key, reader));
+                        });
+    }
+
+    /** Returns whether the client must use its snapshot. Each SDK offers other evidence. */
+    private CompletionStage<Boolean> isHeld(RpcCall call, ConfigKey key, Application application) {
+        Holds holds = configs.listeners().holds();
+        Optional<ClientCache> cache = call.client().cache();
+        if (cache.isPresent()) {
+            String tenant = call.json().text("tenant", "");
+            return holds.protectsSnapshot(
+                    key, application, () -> cache.get().snapshot(key, tenant));
+        }
+        return call.client().listensLate()
+                ? holds.protectsPending(key, application)
+                : CompletableFuture.completedStage(holds.protects(key, () -> application));
+    }
+
+    private CompletionStage<Payload> answer(
+            RpcCall call,
+            Optional<String> tag,
+            ConfigKey key,
+            ConfigReader reader,
+            Optional<ConfigView.SelectedVersion> found) {
         // A held listener keeps its content, even if its application reads the stored content.
         if (tag.isEmpty() && !configs.listeners().holds().isHeld(key, call.client().md5(key))) {
             call.client().fetched(key, found);
@@ -78,7 +121,7 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
         RpcCall bare = call.withoutBody();
         if (length <= INLINE_LENGTH_MAX) {
             Supplier<Payload> newest =
-                    () -> found(bare, tag, configs.select(bare.caller(), key, reader));
+                    () -> found(bare, tag, configs.selectStored(bare.caller(), key, reader));
             return CompletableFuture.completedStage(RpcResponses.later(bare, length, newest));
         }
         return CompletableFuture.runAsync(
@@ -88,7 +131,8 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
     }
 
     private Payload large(RpcCall call, Optional<String> tag, ConfigKey key, ConfigReader reader) {
-        Optional<ConfigView.SelectedVersion> found = configs.select(call.caller(), key, reader);
+        Optional<ConfigView.SelectedVersion> found =
+                configs.selectStored(call.caller(), key, reader);
         return found.isPresent()
                 ? RpcResponses.shared(call, encoded(call.caller(), key, found.get()))
                 : found(call, tag, found);
@@ -250,6 +294,7 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
                 client.visit().listens(call.caller(), listening.key(), listening.md5());
             }
         }
+        client.hasListened();
         if (client.isClosed()) {
             configs.listeners().removeChannel(client);
         }

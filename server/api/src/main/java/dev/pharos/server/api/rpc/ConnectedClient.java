@@ -7,6 +7,7 @@ import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.CloseDetails;
 import dev.pharos.core.naming.ConnectionEnd;
@@ -17,6 +18,7 @@ import dev.pharos.server.api.grpc.PushRequest;
 import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.naming.ServiceJson;
+import dev.pharos.server.push.PendingListeners;
 import dev.pharos.server.service.config.ListenedConfig;
 import dev.pharos.server.service.config.stay.Visit;
 import dev.pharos.server.spi.BufferBudget;
@@ -69,6 +71,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private final ListEncoder encoder;
     private final Visit visit;
     private final ClientCache cache;
+    private final PendingListeners pending;
+    private final boolean listensLate;
     private final Map<ConfigKey, ListenedConfig> listenedConfigs = new ConcurrentHashMap<>();
 
     /** The changed configurations that the client has been notified of but has not fetched yet. */
@@ -112,6 +116,28 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         this.encoder = encoder;
         this.visit = services.configs().stays().open(subscriber(), socketIp);
         this.cache = new JavaClientCache(connection, services.runtime(), listenedConfigs);
+        this.pending = services.configs().listeners().dispatcher().pendingListeners();
+        Optional<Duration> delay = connection.setup().listenDelay();
+        this.listensLate = delay.isPresent();
+        delay.ifPresent(
+                time ->
+                        pending.connected(
+                                subscriber(), Namespace.of(connection.setup().namespace()), time));
+    }
+
+    /** Returns whether the SDK repeats its listen requests only long after a reconnect. */
+    boolean listensLate() {
+        return listensLate;
+    }
+
+    void hasListened() {
+        pending.listened(connection.id());
+    }
+
+    /** Ends the records about the connection. */
+    void disconnected() {
+        visit.end(Visit.Ending.of(connection.end()));
+        pending.disconnected(connection.id());
     }
 
     /**
@@ -251,6 +277,9 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      * constantly would never be notified.
      */
     void delayFetched(ConfigKey key) {
+        if (listensLate) {
+            pending.read(connection.id());
+        }
         if (announced.remove(key)) {
             connection.pause(List.of(key), CONFIG_PAUSE);
         }

@@ -34,6 +34,9 @@ final class JavaClientCache implements ClientCache {
     /** Ends the wait if the connection closes, because a push then has no outcome. */
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
+    /** The client's own read waits meanwhile, usually for three seconds. */
+    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(1);
+
     /** How long a client is left alone after it has not answered. */
     private static final Duration REST = Duration.ofSeconds(10);
 
@@ -55,14 +58,28 @@ final class JavaClientCache implements ClientCache {
     @Override
     public CompletionStage<Optional<String>> content(ConfigKey key) {
         ListenedConfig config = listened.get(key);
+        return config == null
+                ? CompletableFuture.completedStage(Optional.empty())
+                : ask("cacheData", config, TIMEOUT)
+                        .thenApply(text -> text.filter(one -> !one.isEmpty()));
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> snapshot(ConfigKey key, String tenant) {
+        var config = new ListenedConfig(key.dataId(), key.group(), Optional.of(tenant), "");
+        return ask("snapshotData", config, SNAPSHOT_TIMEOUT);
+    }
+
+    /** Returns an empty text if the client has no content, and nothing if it does not answer. */
+    private CompletionStage<Optional<String>> ask(
+            String type, ListenedConfig config, Duration timeout) {
         var response = new CompletableFuture<Optional<Payload>>();
-        if (config == null
-                || runtime.nanos() - restsUntilNanos < 0
-                || !connection.offer(new Question(config, response))) {
+        if (runtime.nanos() - restsUntilNanos < 0
+                || !connection.offer(new Question(type, config, response))) {
             return CompletableFuture.completedStage(Optional.empty());
         }
         return response.completeOnTimeout(
-                        Optional.empty(), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                        Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApplyAsync(this::read, runtime.tasks());
     }
 
@@ -70,7 +87,7 @@ final class JavaClientCache implements ClientCache {
         if (response.isEmpty()) {
             restsUntilNanos = runtime.nanos() + REST.toNanos();
         }
-        return response.flatMap(payload -> contentIn(payload.json()));
+        return response.map(payload -> contentIn(payload.json()).orElse(""));
     }
 
     /**
@@ -101,7 +118,8 @@ final class JavaClientCache implements ClientCache {
                 .collect(Collectors.joining("+"));
     }
 
-    private record Question(ListenedConfig config, CompletableFuture<Optional<Payload>> response)
+    private record Question(
+            String type, ListenedConfig config, CompletableFuture<Optional<Payload>> response)
             implements PushRequest {
         /** No question replaces another question, because each has its own future. */
         @Override
@@ -112,7 +130,7 @@ final class JavaClientCache implements ClientCache {
         @Override
         public Payload payload(String requestId) {
             BiConsumer<JsonWriter, String> wanted =
-                    (json, key) -> json.text("type", "cacheData").text("key", key);
+                    (json, key) -> json.text("type", type).text("key", key);
             byte[] body =
                     JsonWriter.object(
                             json ->

@@ -17,7 +17,6 @@ import dev.pharos.server.api.rpc.RpcCall.Answerer;
 import dev.pharos.server.service.agent.AgentService;
 import dev.pharos.server.service.asset.AssetService;
 import dev.pharos.server.service.config.ConfigService;
-import dev.pharos.server.service.config.stay.Visit;
 import dev.pharos.server.service.lock.LockService;
 import dev.pharos.server.service.mcp.McpService;
 import dev.pharos.server.service.naming.InstanceService;
@@ -301,7 +300,7 @@ public final class RpcDispatcher implements PayloadHandler, ProviderConnections 
         if (client != null) {
             redirects.disconnected(client);
             locks.disconnect(client);
-            client.visit().end(Visit.Ending.of(connection.end()));
+            client.disconnected();
             services.instances().disconnect(client.id(), connection.end(), client.closeDetails());
             services.subscriptions().removeChannel(client);
         }

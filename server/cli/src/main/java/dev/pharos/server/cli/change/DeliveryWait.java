@@ -155,7 +155,10 @@ public record DeliveryWait(
                                     .with("program", program)
                                     .with("name", one.name());
             Phrase away = new Phrase("; the client was notified, but has not polled again yet");
-            lines.add(one.away() ? line.plus(away) : line);
+            Phrase pending =
+                    new Phrase(
+                            "; the client has not listened since it has connected, and its SDK may need some minutes for that");
+            lines.add(one.away() ? line.plus(away) : one.pending() ? line.plus(pending) : line);
         }
         int unnamed = delivery.outdated() - delivery.lagging().size();
         if (unnamed > 0) {

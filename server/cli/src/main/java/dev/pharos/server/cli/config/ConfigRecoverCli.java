@@ -119,7 +119,7 @@ final class ConfigRecoverCli implements Callable<Integer> {
         plan.checkChoices();
         String id = discards ? plan.discardId() : plan.id();
         Consumer<JsonWriter> members = json -> json.members(plan.preview()).text("plan", id);
-        boolean isComplete = warnOfSilentNodes(plan.preview());
+        boolean isComplete = warnOfGaps(plan.preview());
         if (preview.configs().isEmpty() && preview.otherCount() > 0) {
             command.result(members);
             command.note(
@@ -138,7 +138,8 @@ final class ConfigRecoverCli implements Callable<Integer> {
                             "Applications that need a login appear only after their"
                                     + " users and permissions exist again."));
             command.result(members);
-            return applies && (planId.isPresent() || !dataIds.isEmpty()) ? ExitCodes.NEGATIVE : 0;
+            boolean isMissed = applies && (planId.isPresent() || !dataIds.isEmpty());
+            return isMissed || !isComplete ? ExitCodes.NEGATIVE : 0;
         }
         if (discards) {
             new RecoveryText(command, plan).printDiscard();
@@ -191,7 +192,7 @@ final class ConfigRecoverCli implements Callable<Integer> {
         return query;
     }
 
-    private boolean warnOfSilentNodes(RecoveryPreview preview) {
+    private boolean warnOfGaps(RecoveryPreview preview) {
         if (!preview.silentNodes().isEmpty()) {
             command.note(
                     new Phrase(
@@ -200,7 +201,20 @@ final class ConfigRecoverCli implements Callable<Integer> {
                                             + " {nodes}")
                             .with("nodes", Phrase.list(preview.silentNodes())));
         }
-        return preview.silentNodes().isEmpty();
+        if (preview.pendingClients() > 0) {
+            command.note(
+                    new Phrase(
+                                    "pharos: the result is incomplete, because {count} {count:client has|clients have} not listened again yet. Repeat the command in five minutes")
+                            .with("count", preview.pendingClients()));
+        }
+        if (preview.overflowed()) {
+            command.note(
+                    new Phrase(
+                            "pharos: the result is incomplete, because the limits of holds were reached"));
+        }
+        return preview.silentNodes().isEmpty()
+                && preview.pendingClients() == 0
+                && !preview.overflowed();
     }
 
     private void printNextStep(ConfigRecoveryPlan plan, String id) {

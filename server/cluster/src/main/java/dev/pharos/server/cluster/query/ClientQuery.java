@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.query;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
@@ -15,6 +16,7 @@ import dev.pharos.server.spi.client.ClientDirectory.Listener;
 import dev.pharos.server.spi.client.ClientDirectory.ListeningClient;
 import dev.pharos.server.spi.client.ClientDirectory.NodeLoad;
 import dev.pharos.server.spi.client.ClientDirectory.NodeResources;
+import dev.pharos.server.spi.client.ClientDirectory.PendingListener;
 import dev.pharos.server.spi.client.ClientDirectory.Program;
 import dev.pharos.server.spi.client.ClientDirectory.PushReport;
 import dev.pharos.server.spi.client.ClientDirectory.PushSample;
@@ -126,8 +128,12 @@ record ClientQuery<Q, A>(
                     Format.list(ClientQuery::listener),
                     (clients, keys) -> clients.allListeners(keys).thenApply(ClientQuery::own));
 
+    static final ClientQuery<String, List<PendingListener>> PENDING_LISTENERS =
+            withoutQuestion(15, ClientQuery::pending, ClientDirectory::pendingListeners);
+
     static final List<ClientQuery<?, ?>> ALL =
             List.of(
+                    PENDING_LISTENERS,
                     ALL_LISTENERS,
                     SUBSCRIBERS,
                     LISTENERS,
@@ -168,6 +174,13 @@ record ClientQuery<Q, A>(
                             + " polling than this node can track");
         }
         return here.byNode().getFirst();
+    }
+
+    private static PendingListener pending(Fields<PendingListener> io) {
+        return new PendingListener(
+                io.field(PendingListener::client, ClientQuery::subscriber),
+                Namespace.of(io.text(one -> one.namespace().id())),
+                io.flag(PendingListener::isGone));
     }
 
     private static List<String> ips(List<Program> programs) {

@@ -98,6 +98,11 @@ public record ClusterClients(ClientDirectory local, PeerNetwork network, Cluster
     }
 
     @Override
+    public CompletionStage<List<PendingListener>> pendingListeners() {
+        return askAll(ClientQuery.PENDING_LISTENERS, "");
+    }
+
+    @Override
     public CompletionStage<Map<ConfigKey, String>> listenedFrom(String ip) {
         return ask(ClientQuery.LISTENED, ip).thenApply(ClusterClients::joined);
     }

@@ -18,6 +18,7 @@ import dev.pharos.core.encryption.EncryptionCommand;
 import dev.pharos.core.encryption.EncryptionView;
 import dev.pharos.core.hold.Hold;
 import dev.pharos.core.hold.HoldCommand;
+import dev.pharos.core.hold.HoldOwners;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.link.LinkCommand;
 import dev.pharos.core.link.LinkView;
@@ -49,6 +50,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -156,7 +158,10 @@ final class RandomCommands {
     }
 
     private HoldCommand hold() {
-        return switch (random.nextInt(3)) {
+        return switch (random.nextInt(4)) {
+            case 2 ->
+                    new HoldCommand.AddOwners(
+                            list(() -> new HoldOwners(key(), Set.of(random.nextLong()))));
             case 0 -> new HoldCommand.Add(list(() -> Hold.of(key(), text())));
             case 1 -> new HoldCommand.Remove(list(this::key));
             default -> new HoldCommand.Release(list(this::key));

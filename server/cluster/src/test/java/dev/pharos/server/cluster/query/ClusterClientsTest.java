@@ -290,6 +290,12 @@ final class ClusterClientsTest {
         }
 
         @Override
+        public CompletionStage<List<PendingListener>> pendingListeners() {
+            var client = new Subscriber("c" + number, "10.1.0." + number, 1, "go", "shop");
+            return reply(List.of(new PendingListener(client, KEY.namespace(), number == 1)));
+        }
+
+        @Override
         public CompletionStage<Map<ConfigKey, String>> listenedFrom(String ip) {
             return reply(ip.equals("10.1.0." + number) ? Map.of(KEY, "m" + number) : Map.of());
         }

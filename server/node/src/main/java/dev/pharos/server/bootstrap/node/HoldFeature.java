@@ -2,12 +2,16 @@ package dev.pharos.server.bootstrap.node;
 
 import dev.pharos.server.cluster.query.PeerStoreBeginning;
 import dev.pharos.server.folder.StoreBeginningFile;
+import dev.pharos.server.push.PendingListeners;
 import dev.pharos.server.service.hold.HeldConfigs;
 import dev.pharos.server.service.hold.HoldJob;
 import dev.pharos.server.service.hold.StoreKnowledge;
 import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.spi.RepeatingTimer;
+import dev.pharos.server.spi.finding.FindingWatch;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,28 +20,34 @@ import org.slf4j.LoggerFactory;
 record HoldFeature(NodeCore node) {
     private static final Logger LOG = LoggerFactory.getLogger(HoldFeature.class);
 
+    /** The interval at which a new node checks whether it has loaded its database. */
+    private static final Duration LOAD_CHECK = Duration.ofMillis(250);
+
     void start() throws IOException {
         HeldConfigs held = node.services().holds().held();
         ConfigStateMachine configs = node.state().configs();
         Optional<StoreBeginningFile> file = node.components().storeBeginning();
-        if (file.isPresent()) {
-            boolean isTakeover = configs.revision() == 0 && !configs.configs().isEmpty();
-            file.get()
-                    .begin(node.runtime().millis(), isTakeover)
-                    .ifPresent(held.store()::setBeganMillis);
+        boolean hasDatabase = node.log().database().isPresent();
+        if (hasDatabase && file.isPresent() && file.get().isEmpty()) {
+            // Listeners are protected until the database shows whether it is empty.
+            held.store().setBeganMillis(node.runtime().millis());
+            var timer = new RepeatingTimer();
+            node.onClose(timer::close);
+            if (!beginIfLoaded(file.get())) {
+                timer.start(
+                        node.runtime(),
+                        LOAD_CHECK,
+                        node.runtime().tasks(),
+                        () -> retry(file.get(), timer));
+            }
+        } else {
+            begin(file);
         }
-        node.cluster()
-                .ifPresent(
-                        cluster -> {
-                            var peers =
-                                    new PeerStoreBeginning(
-                                            cluster.network(),
-                                            node.view(),
-                                            cluster.membership()::levelOf,
-                                            new Stored(held.store(), file));
-                            peers.start(node.runtime());
-                            node.onClose(peers::close);
-                        });
+        PendingListeners pending = node.dispatcher().pendingListeners();
+        var watch =
+                FindingWatch.start(
+                        node.runtime(), node.findings(), 1, pending::findings, pending::isEmpty);
+        node.onClose(watch::close);
         var job =
                 new HoldJob(
                         node.runtime(),
@@ -51,6 +61,51 @@ record HoldFeature(NodeCore node) {
                                 SettingKeys.HOLD_TIME.name()));
         job.start();
         node.onClose(job::close);
+    }
+
+    private void retry(StoreBeginningFile file, RepeatingTimer timer) {
+        try {
+            if (beginIfLoaded(file)) {
+                timer.close();
+            }
+        } catch (IOException e) {
+            LOG.debug("cannot save when the store began: {}", e.getMessage());
+        }
+    }
+
+    /** A database that has configurations shows no loss, so a new folder does not make it new. */
+    private boolean beginIfLoaded(StoreBeginningFile file) throws IOException {
+        ConfigStateMachine configs = node.state().configs();
+        if (configs.catchUpStatus().whyUnreadable().isPresent()) {
+            return false;
+        }
+        if (configs.configs().isEmpty()) {
+            file.write(node.services().holds().held().store().beganMillis());
+        } else {
+            file.markIntact();
+        }
+        begin(Optional.of(file));
+        return true;
+    }
+
+    /** Reads the beginning from the file, and then agrees on it with the other members. */
+    private void begin(Optional<StoreBeginningFile> file) throws IOException {
+        StoreKnowledge store = node.services().holds().held().store();
+        if (file.isPresent()) {
+            store.setBeganMillis(file.get().begin(node.runtime().millis()));
+        }
+        node.cluster()
+                .ifPresent(
+                        cluster -> {
+                            var peers =
+                                    new PeerStoreBeginning(
+                                            cluster.network(),
+                                            node.view(),
+                                            cluster.membership()::levelOf,
+                                            new Stored(store, file));
+                            peers.start(node.runtime());
+                            node.onClose(peers::close);
+                        });
     }
 
     private record Stored(StoreKnowledge store, Optional<StoreBeginningFile> file)

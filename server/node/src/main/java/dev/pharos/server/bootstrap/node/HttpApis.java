@@ -175,7 +175,7 @@ public final class HttpApis {
                         "MCP servers",
                         new McpEndpoints(services.mcpServers()),
                         new McpClientEndpoints(services.mcpServers())));
-        ofClients.addAll(Operation.of("Recovery from applications", Recovery.start(node)));
+        ofClients.addAll(Operation.of("Recovery from applications", Recovery.start(node, clients)));
         ofClients.addAll(Operation.of("Agents", new AgentEndpoints(services.agents())));
         AssetService assets = services.assets();
         SkillCache archives = new SkillCache();

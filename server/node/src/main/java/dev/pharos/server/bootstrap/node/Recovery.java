@@ -9,6 +9,7 @@ import dev.pharos.server.cluster.query.PeerCaches;
 import dev.pharos.server.service.recovery.ClusterCaches;
 import dev.pharos.server.service.recovery.LocalCaches;
 import dev.pharos.server.service.recovery.RecoveryService;
+import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.client.NodeCaches;
 import java.util.function.Function;
 
@@ -17,13 +18,14 @@ final class Recovery {
     private Recovery() {}
 
     /** Starts to answer the queries of other nodes, and returns the endpoints. */
-    static Endpoints start(NodeCore node) {
+    static Endpoints start(NodeCore node, ClientDirectory clients) {
         NodeCaches here = new LocalCaches(node.runtime(), node.dispatcher());
         Function<NodeId, NodeCaches> peers =
                 node.cluster()
                         .map(cluster -> PeerCaches.open(cluster.network(), here))
                         .orElse(_ -> here);
         NodeServices services = node.services();
+        services.holds().held().setPendingListeners(clients::pendingListeners);
         return new RecoveryEndpoints(
                 new RecoveryService(
                         services.holds(),

@@ -30,6 +30,7 @@ import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.namespace.CapacityService;
 import dev.pharos.server.service.config.namespace.NamespaceService;
 import dev.pharos.server.service.hold.HeldConfigs;
+import dev.pharos.server.service.hold.HoldEndingLog;
 import dev.pharos.server.service.hold.HoldService;
 import dev.pharos.server.service.hold.StoreKnowledge;
 import dev.pharos.server.service.mcp.McpService;
@@ -91,10 +92,15 @@ public record NodeServices(
         ConfigValidator configValidator = components.configValidator();
         NamespaceGuard guard =
                 ReviewServices.guard(runtime, log, stateMachines, accounts, logs.decryption());
+        var held =
+                new HeldConfigs(
+                        new StoreKnowledge(runtime, configState, components.holdTime()),
+                        stateMachines.of(HoldState.SUBJECT),
+                        configValidator);
         ConfigLog configLog =
                 new ConfigLog(
                         runtime,
-                        log.configs(),
+                        new HoldEndingLog(log.configs(), held),
                         configState,
                         components.configMemory(),
                         memory,
@@ -105,11 +111,6 @@ public record NodeServices(
         EditRules rules = new EditRules(configValidator, configState, JsonLayouts.ALL);
         memory.addCheck(new InternalConfigCheck(rules.internal(), memory.findings())::check);
         ConfigEditor editor = new ConfigEditor(runtime, configLog, rules, gate);
-        var held =
-                new HeldConfigs(
-                        new StoreKnowledge(runtime, configState, components.holdTime()),
-                        stateMachines.of(HoldState.SUBJECT),
-                        configValidator);
         ConfigService configService = new ConfigService(editor, dispatcher, held);
         NamespaceService namespaces = new NamespaceService(runtime, configLog, configState, naming);
         NamingWriter writer =
@@ -161,7 +162,7 @@ public record NodeServices(
     private static List<Long> beginnings(HeldConfigs held, AccountServices accounts) {
         List<Long> times = new ArrayList<>(Restores.times(accounts.audit().accounts().view()));
         long beganMillis = held.store().beganMillis();
-        if (beganMillis != StoreKnowledge.ESTABLISHED) {
+        if (beganMillis != StoreKnowledge.ESTABLISHED && beganMillis != StoreKnowledge.INTACT) {
             times.add(beganMillis);
         }
         return times;

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -40,24 +42,27 @@ public record ConfigListenService(
             Caller caller, List<ListenedConfig> requested, ConfigReader reader) {
         stateMachine.requireCaughtUp();
         List<ListenedConfig> listened = readable(caller, requested);
+        Supplier<Application> application = () -> Application.of(caller, reader);
         // A listener joins an existing hold, because its content may be another version.
         listened.stream()
                 .filter(one -> holds.isHeld(one.key(), one.md5()))
-                .forEach(one -> holds.offer(one.key(), one.md5()));
-        List<ListenedConfig> changed = findDiffering(listened, reader);
-        return changed.stream().allMatch(this::isFormerVersion)
-                ? CompletableFuture.completedStage(changed)
-                : log.barrier(Deadline.CLIENT)
-                        .exceptionallyCompose(
-                                failure ->
-                                        ignoreBarrierFailure(
-                                                failure, findDiffering(listened, reader)))
-                        .thenApply(_ -> holdUnknown(findDiffering(listened, reader), reader));
-    }
-
-    private List<ListenedConfig> holdUnknown(List<ListenedConfig> changed, ConfigReader reader) {
-        changed.forEach(one -> holds.offer(one.key(), one.md5()));
-        return findDiffering(changed, reader);
+                .forEach(one -> holds.offer(one.key(), one.md5(), application.get()));
+        UnaryOperator<List<ListenedConfig>> differing =
+                all -> all.stream().filter(one -> differs(one, reader, application)).toList();
+        List<ListenedConfig> changed = differing.apply(listened);
+        if (changed.stream().allMatch(this::isFormerVersion)) {
+            return CompletableFuture.completedStage(changed);
+        }
+        return log.barrier(Deadline.CLIENT)
+                .exceptionallyCompose(
+                        failure -> ignoreBarrierFailure(failure, differing.apply(listened)))
+                .thenApply(
+                        _ -> {
+                            List<ListenedConfig> unknown = differing.apply(listened);
+                            unknown.forEach(
+                                    one -> holds.offer(one.key(), one.md5(), application.get()));
+                            return differing.apply(unknown);
+                        });
     }
 
     /**
@@ -87,26 +92,24 @@ public record ConfigListenService(
                 : CompletableFuture.failedStage(failure);
     }
 
-    private List<ListenedConfig> findDiffering(List<ListenedConfig> listened, ConfigReader reader) {
-        return listened.stream().filter(one -> differs(one, reader)).toList();
-    }
-
     /**
      * Returns whether the client should fetch the configuration again. Returns false if the fetch
      * would fail, because the client would retry it forever. A fetch fails if this node cannot
-     * decrypt the content, or if the configuration is lost.
+     * decrypt the content, or if a hold protects the application.
      */
-    private boolean differs(ListenedConfig listened, ConfigReader reader) {
+    private boolean differs(
+            ListenedConfig listened, ConfigReader reader, Supplier<Application> application) {
         ConfigView view = stateMachine.view(listened.key()).orElse(null);
         ConfigView.SelectedVersion selected =
                 view == null ? null : view.select(reader).orElse(null);
         boolean isDifferent =
                 selected == null
                         ? !listened.md5().equals(ConfigContent.NO_MD5)
-                                && !holds.isLost(listened.key())
                         : selected.content().isReadable()
                                 && !selected.content().md5().equals(listened.md5());
-        return isDifferent && !holds.isHeld(listened.key(), listened.md5());
+        return isDifferent
+                && !holds.isHeld(listened.key(), listened.md5())
+                && !holds.protects(listened.key(), application);
     }
 
     /**

@@ -258,12 +258,36 @@ public final class ConfigService {
     }
 
     /**
-     * Returns the version of a configuration that a client gets: a gray release that matches the
-     * client, or else the main version. Throws an {@code Invalid} fault if the key or the tag is
-     * not valid. Throws a {@code FailedPrecondition} fault if the configuration is {@linkplain
-     * Holds#isLost lost}, because a client deletes its snapshot after "not found".
+     * Like {@link #selectStored}, but throws {@link #held} if a hold {@linkplain Holds#protects
+     * protects} the caller.
      */
     public Optional<ConfigView.SelectedVersion> select(
+            Caller caller, ConfigKey key, ConfigReader reader) {
+        Optional<ConfigView.SelectedVersion> found = selectStored(caller, key, reader);
+        if (!reader.requiresTag()
+                && listeners.holds().protects(key, () -> Application.of(caller, reader))) {
+            throw held(key);
+        }
+        return found;
+    }
+
+    /** Returns the refusal of a read, after which an SDK uses its snapshot. */
+    public static FaultException held(ConfigKey key) {
+        return new FaultException(
+                new Fault.FailedPrecondition(
+                        Fault.Topic.HELD,
+                        new Phrase("configuration"),
+                        key,
+                        new Phrase(
+                                "it is held, because this application may have a content that the store has lost; see `pharos config recover`")));
+    }
+
+    /**
+     * Returns the version of a configuration that a client gets: a gray release that matches the
+     * client, or else the main version. Throws an {@code Invalid} fault if the key or the tag is
+     * not valid.
+     */
+    public Optional<ConfigView.SelectedVersion> selectStored(
             Caller caller, ConfigKey key, ConfigReader reader) {
         log.access().requireRead(caller, key);
         reads.record(key.namespace(), caller);
@@ -271,21 +295,8 @@ public final class ConfigService {
         if (reader.requiresTag()) {
             FaultException.throwIfPresent(reader.tag().flatMap(validator::tag));
         }
-        Optional<ConfigView.SelectedVersion> found =
-                stateMachine.findConclusively(
-                        () -> stateMachine.view(key).flatMap(view -> view.select(reader)));
-        if (found.isEmpty() && listeners.holds().isLost(key)) {
-            throw new FaultException(
-                    new Fault.FailedPrecondition(
-                            Fault.Topic.HELD,
-                            new Phrase("configuration"),
-                            key,
-                            new Phrase(
-                                    "it is held, because the store lacks it and running"
-                                            + " applications have a copy; see `pharos config"
-                                            + " recover`")));
-        }
-        return found;
+        return stateMachine.findConclusively(
+                () -> stateMachine.view(key).flatMap(view -> view.select(reader)));
     }
 
     /**

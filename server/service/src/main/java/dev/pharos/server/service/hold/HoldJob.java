@@ -2,7 +2,7 @@ package dev.pharos.server.service.hold;
 
 import dev.pharos.core.hold.Hold;
 import dev.pharos.core.hold.HoldCommand;
-import dev.pharos.core.hold.HoldView;
+import dev.pharos.core.hold.HoldOwners;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
@@ -81,7 +81,8 @@ public final class HoldJob implements AutoCloseable {
     private boolean isDue() {
         return !silenced.isEmpty()
                 || !held.recorded().holds().isEmpty()
-                || !held.unrecorded().isEmpty();
+                || !held.unrecorded().isEmpty()
+                || !held.unrecordedOwners().isEmpty();
     }
 
     private void run() {
@@ -89,9 +90,10 @@ public final class HoldJob implements AutoCloseable {
         inForce.forEach(hold -> silenced.add(hold.key()));
         report(inForce);
         notifyEnded();
-        held.unrecorded().stream()
-                .filter(hold -> !held.isInForce(hold.key()))
-                .forEach(held::forget);
+        held.unrecorded().stream().filter(this::hasEnded).forEach(held::forget);
+        held.unrecordedOwners().stream()
+                .filter(owners -> !held.isInForce(owners.key()))
+                .forEach(held::forgetOwners);
 
         record();
         if (node.isLeading().getAsBoolean()) {
@@ -103,6 +105,21 @@ public final class HoldJob implements AutoCloseable {
         if (!held.unrecorded().isEmpty() && isAppending.compareAndSet(false, true)) {
             List<Hold> fresh = held.unrecorded().stream().limit(HoldService.BATCH_MAX).toList();
             append(new HoldCommand.Add(fresh), () -> fresh.forEach(held::forget));
+        } else if (!held.unrecordedOwners().isEmpty() && isAppending.compareAndSet(false, true)) {
+            recordOwners();
+        }
+    }
+
+    private void recordOwners() {
+        List<HoldOwners> fresh =
+                held.unrecordedOwners().stream()
+                        .filter(owners -> held.recorded().isOpen(owners.key()))
+                        .limit(HoldService.BATCH_MAX)
+                        .toList();
+        if (fresh.isEmpty()) {
+            isAppending.set(false);
+        } else {
+            append(new HoldCommand.AddOwners(fresh), () -> fresh.forEach(held::forgetOwners));
         }
     }
 
@@ -168,9 +185,7 @@ public final class HoldJob implements AutoCloseable {
         Phrase limit =
                 held.hasOverflowed()
                         ? new Phrase(
-                                        ". The limit of {limit} holds was reached, so"
-                                                + " further configurations are not protected")
-                                .with("limit", HoldView.HOLDS_MAX)
+                                ". The limits of holds were reached, so further configurations or applications are not protected")
                         : Phrase.EMPTY;
         return describe(holds.size(), names.plus(limit))
                 .naming(

@@ -22,6 +22,17 @@ public record HoldService(HeldConfigs held, CommandWriter writer) {
         return held.inForce();
     }
 
+    /** Returns how many connected clients may still announce contents that are not held yet. */
+    public CompletionStage<Long> pendingClients() {
+        return held.pendingListeners()
+                .thenApply(all -> all.stream().filter(one -> !one.isGone()).count());
+    }
+
+    /** Returns whether this node has left a content unprotected because of the limits. */
+    public boolean hasOverflowed() {
+        return held.hasOverflowed();
+    }
+
     /**
      * Ends the holds of these configurations, so that their listeners follow the store.
      * Configurations without a hold are ignored.

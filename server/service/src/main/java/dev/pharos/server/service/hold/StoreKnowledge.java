@@ -11,14 +11,20 @@ import java.util.SequencedSet;
 
 /**
  * Tells whether the store may have lost a content. That is possible only for a limited time after
- * the store began, which is when its first node started on an empty or restored data folder.
- * Thread-safe and non-blocking.
+ * the store began, which is when its first node found it empty or restored. Thread-safe and
+ * non-blocking.
  */
 public final class StoreKnowledge {
     public static final Duration STANDARD_HOLD_TIME = Duration.ofDays(3);
 
     /** Marks a store that has lost no data, or that release 0.6.0 or older has created. */
     public static final long ESTABLISHED = 0;
+
+    /**
+     * Marks a node whose new data folder has found configurations in the database. Nothing shows a
+     * loss to this node, so the beginning that another member knows wins.
+     */
+    public static final long INTACT = Long.MAX_VALUE - 1;
 
     private static final int REPLACED_MAX = 20_000;
 
@@ -55,6 +61,7 @@ public final class StoreKnowledge {
     boolean isYoung() {
         long began = beganMillis;
         return began != ESTABLISHED
+                && began != INTACT
                 && holdTime.isPositive()
                 && runtime.millis() - began < holdTime.toMillis();
     }

@@ -5,7 +5,6 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
-import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.client.NodeCaches;
 import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.server.spi.client.Subscriber;
@@ -44,17 +43,10 @@ public record LocalCaches(NodeRuntime runtime, PushDispatcher dispatcher) implem
                         .map(PushChannel::subscriber)
                         .sorted(Comparator.comparing(Subscriber::ip))
                         .limit(Holders.NAMED_MAX)
-                        .map(one -> brief(key, one))
+                        .map(Subscriber::brief)
                         .toList();
         boolean isReturnable = clients.stream().anyMatch(one -> one.cache().isPresent());
         return new Holders(key, md5, clients.size(), isReturnable, named);
-    }
-
-    /** Shortens the names of a client, because the client chooses their length. */
-    private static Subscriber brief(ConfigKey key, Subscriber client) {
-        var origin = ClientDirectory.Listener.Origin.of(key, client);
-        return new Subscriber(
-                client.id(), client.ip(), client.port(), origin.agent(), origin.app());
     }
 
     @Override

@@ -13,10 +13,18 @@ import java.util.Optional;
  * @param otherCount the number of held configurations that the selection leaves out
  * @param silentNodes the nodes that have not answered, or that run an older release. Their clients
  *     are missing.
+ * @param pendingClients the number of connected clients that have not listened again yet. Their
+ *     contents are missing.
+ * @param overflowed whether the limits of holds have left contents unprotected
  * @param encrypts whether the cluster encrypts secret configurations when it stores them
  */
 public record RecoveryPreview(
-        List<HeldConfig> configs, int otherCount, List<String> silentNodes, boolean encrypts) {
+        List<HeldConfig> configs,
+        int otherCount,
+        List<String> silentNodes,
+        long pendingClients,
+        boolean overflowed,
+        boolean encrypts) {
     /**
      * A configuration of which applications have a content that the store does not know.
      *

@@ -55,13 +55,20 @@ public record RecoveryService(
 
     /** Shows what the clients can return of the selected held configurations. Changes nothing. */
     public RecoveryPreview preview(Caller caller, Predicate<ConfigKey> selection) {
+        // A pending client causes its holds when it listens, so this order misses none.
+        long pending = StageFailures.await(holds.pendingClients());
         List<Hold> all = held(caller);
         List<Hold> held = all.stream().filter(hold -> selection.test(hold.key())).toList();
         Survey survey = caches.survey(held.stream().map(Hold::key).toList(), PREVIEW_PATIENCE);
         List<HeldConfig> configs =
                 survey.inParallel(held, hold -> examine(caller, survey, hold)).toList();
         return new RecoveryPreview(
-                configs, all.size() - held.size(), survey.silentNodes(), encrypts.getAsBoolean());
+                configs,
+                all.size() - held.size(),
+                survey.silentNodes(),
+                pending,
+                holds.hasOverflowed(),
+                encrypts.getAsBoolean());
     }
 
     /** Returns one version of a held configuration, so that the operator can compare versions. */

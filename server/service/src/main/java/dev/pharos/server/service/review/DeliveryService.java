@@ -17,7 +17,9 @@ import dev.pharos.server.spi.client.ClientDirectory.Listener;
 import dev.pharos.server.spi.client.ClientDirectory.Listener.Origin;
 import dev.pharos.server.spi.client.ClientDirectory.Listener.Presence;
 import dev.pharos.server.spi.client.ClientDirectory.Listeners;
+import dev.pharos.server.spi.client.ClientDirectory.PendingListener;
 import dev.pharos.server.spi.client.EncodedValue;
+import dev.pharos.server.spi.client.Subscriber;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -106,27 +108,43 @@ public record DeliveryService(
      * A listener with outdated content.
      *
      * @param away whether the client was told of the change, and has not polled again
+     * @param pending whether the client has not listened since it has connected, so that its
+     *     content is unknown
      */
     public record LaggingListener(
-            @JsonUnwrapped ConfigListener client, @JsonUnwrapped ConfigName name, boolean away) {
+            @JsonUnwrapped ConfigListener client,
+            @JsonUnwrapped ConfigName name,
+            boolean away,
+            boolean pending) {
         static LaggingListener of(Listener one) {
             return new LaggingListener(
                     ConfigListener.of(one.client(), one.md5()),
                     ConfigName.of(one.key()),
-                    one.presence() == Presence.AWAY);
+                    one.presence() == Presence.AWAY,
+                    false);
+        }
+
+        static LaggingListener pending(Subscriber client, ConfigKey key) {
+            return new LaggingListener(
+                    ConfigListener.of(client, ConfigContent.NO_MD5),
+                    ConfigName.of(key),
+                    false,
+                    true);
         }
     }
 
     public Delivery of(Caller caller, List<ConfigKey> keys) {
         keys.forEach(key -> configs.find(caller, key));
         StageFailures.await(configs.catchUp());
+        // A client moves from the pending clients to the listeners, so this order misses none.
+        List<PendingListener> pending = StageFailures.await(clients.pendingListeners());
         Listeners found = StageFailures.await(clients.allListeners(keys));
         Map<ConfigKey, Optional<ConfigView>> views = new HashMap<>();
         Set<String> all = new HashSet<>();
         Set<String> onGray = new HashSet<>();
         Set<String> heldByGray = new HashSet<>();
         Map<List<Object>, Integer> byGray = new HashMap<>();
-        Map<String, Listener> lagging = new LinkedHashMap<>();
+        Map<String, LaggingListener> lagging = new LinkedHashMap<>();
         for (int node = 0; node < found.byNode().size(); node++) {
             Map<Origin, Integer> elsewhere = arrivals(found, node);
             for (Listener one : found.byNode().get(node)) {
@@ -145,7 +163,7 @@ public record DeliveryService(
                 if (!due.map(version -> version.content().md5())
                         .orElse(ConfigContent.NO_MD5)
                         .equals(one.md5())) {
-                    lagging.putIfAbsent(id, one);
+                    lagging.putIfAbsent(id, LaggingListener.of(one));
                 } else if (due.flatMap(ConfigView.SelectedVersion::gray).isPresent()) {
                     onGray.add(id);
                     String name = due.get().gray().get().rule().name();
@@ -158,6 +176,18 @@ public record DeliveryService(
                 }
             }
         }
+        for (PendingListener one : pending) {
+            keys.stream()
+                    .filter(key -> !one.isGone() && key.namespace().equals(one.namespace()))
+                    .findFirst()
+                    .ifPresent(
+                            key -> {
+                                all.add(one.client().id());
+                                lagging.put(
+                                        one.client().id(),
+                                        LaggingListener.pending(one.client(), key));
+                            });
+        }
         onGray.removeAll(lagging.keySet());
         heldByGray.removeAll(lagging.keySet());
         return new Delivery(
@@ -168,7 +198,6 @@ public record DeliveryService(
                 lagging.values().stream()
                         .sorted(Comparator.comparing(one -> one.client().ip()))
                         .limit(NAMED_MAX)
-                        .map(LaggingListener::of)
                         .toList(),
                 found.silent().stream().map(NodeAddress::toString).toList(),
                 found.stopped().stream().map(NodeAddress::toString).toList(),

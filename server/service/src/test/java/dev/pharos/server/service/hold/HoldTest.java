@@ -20,11 +20,13 @@ import dev.pharos.server.fixtures.InMemoryCommandLog;
 import dev.pharos.server.fixtures.InMemoryHistoryStore;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.PushMeter;
+import dev.pharos.server.push.PendingListeners;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
+import dev.pharos.server.service.config.Application;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ListenedConfig;
 import dev.pharos.server.service.config.edit.ConfigEdit;
@@ -38,6 +40,7 @@ import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.client.ChangeEvent;
 import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.server.spi.client.Subscriber;
+import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.MemberLevels;
 import dev.pharos.server.spi.log.StateMemoryLimits;
@@ -50,6 +53,8 @@ import dev.pharos.server.state.SubjectMachine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Which listeners a new or restored store holds, and what ends a hold. */
@@ -60,6 +65,9 @@ final class HoldTest {
     private static final Caller CALLER = new Caller("127.0.0.1", "", "", "");
     private static final ConfigReader READER =
             new ConfigReader("127.0.0.1", Optional.empty(), false);
+
+    private static final Caller STRANGER = new Caller("127.0.0.1", "", "shop", "");
+    private static final Application OWNER = Application.of(CALLER, READER);
 
     private final ManualRuntime runtime = new ManualRuntime();
     private final PushDispatcher dispatcher =
@@ -85,7 +93,7 @@ final class HoldTest {
                             runtime,
                             new ConfigLog(
                                     runtime,
-                                    log,
+                                    new HoldEndingLog(log, held),
                                     stateMachine,
                                     new ConfigLog.Limits("", 1 << 20, 1 << 20, 1 << 20),
                                     new MemoryMonitor(findings, () -> StateMemoryLimits.NONE),
@@ -99,7 +107,7 @@ final class HoldTest {
     @Test
     void holdsALostConfigurationUntilItIsPublished() {
         begin();
-        Application listener = listen("last copy");
+        Listener listener = listen("last copy");
         assertThat(listener.isTold).isFalse();
         assertThatThrownBy(this::read).hasMessageContaining("it is held");
         runtime.pass(MOMENT);
@@ -116,6 +124,97 @@ final class HoldTest {
     }
 
     @Test
+    void changesNothingForAnotherApplication() {
+        begin();
+        listen("of another environment");
+
+        assertThat(readAs(STRANGER)).isEmpty();
+        assertThat(configs.select(CALLER, KEY, ConfigReader.at("10.2.2.2"))).isEmpty();
+        assertThat(readAs(new Caller("127.0.0.1", "curl/8.5", "", ""))).isEmpty();
+    }
+
+    @Test
+    void aDeletionEndsTheHoldOfALostConfiguration() {
+        begin();
+        Listener listener = listen("last copy");
+
+        remove();
+        assertThat(read()).isEmpty();
+        runtime.pass(MOMENT);
+
+        assertThat(listener.isTold).isTrue();
+        assertThat(findings.now()).isEmpty();
+        assertThat(held.recorded().owners().isEmpty()).isTrue();
+    }
+
+    @Test
+    void aPublicationEndsAHoldAlthoughItsClockIsBehind() {
+        begin();
+        held.store().setBeganMillis(runtime.millis() + Duration.ofMinutes(5).toMillis());
+        listen("last copy");
+
+        publish("again");
+
+        assertThat(read()).contains("again");
+        assertThat(listen("last copy").isTold).isTrue();
+    }
+
+    @Test
+    void aSnapshotDecidesForAClientThatCanShowIt() {
+        begin();
+        assertThat(protectsSnapshot(Optional.of(""))).as("without a snapshot").isFalse();
+        assertThat(protectsSnapshot(Optional.empty())).as("without an answer").isFalse();
+        assertThat(held.inForce()).isEmpty();
+
+        assertThat(protectsSnapshot(Optional.of("last copy"))).as("before any listener").isTrue();
+        assertThat(protectsSnapshot(Optional.empty())).as("an owner without an answer").isTrue();
+        assertThat(protectsSnapshot(Optional.of(""))).as("an owner without a snapshot").isFalse();
+    }
+
+    private boolean protectsSnapshot(Optional<String> answer) {
+        return held.protectsSnapshot(KEY, OWNER, () -> CompletableFuture.completedStage(answer))
+                .toCompletableFuture()
+                .join();
+    }
+
+    @Test
+    void protectsAnApplicationThatRestartsBeforeItHasListenedAgain() {
+        begin();
+        PendingListeners pending = dispatcher.pendingListeners();
+        held.setPendingListeners(() -> CompletableFuture.completedStage(pending.now()));
+        Duration delay = Duration.ofMinutes(5);
+        Supplier<Boolean> isProtected =
+                () -> held.protectsPending(KEY, OWNER).toCompletableFuture().join();
+
+        pending.connected(
+                new Subscriber("reader", "127.0.0.1", 1, "", ""), Namespace.PUBLIC, delay);
+        pending.read("reader");
+        assertThat(isProtected.get()).as("a new application").isFalse();
+        pending.disconnected("reader");
+        assertThat(isProtected.get()).as("after a client that only reads").isFalse();
+
+        pending.connected(new Subscriber("idle", "127.0.0.1", 2, "", ""), Namespace.PUBLIC, delay);
+        runtime.pass(Duration.ofSeconds(10));
+        assertThat(pending.findings())
+                .extracting(Finding::name)
+                .containsExactly("listeners-pending");
+        assertThat(holds.pendingClients().toCompletableFuture().join()).isOne();
+        pending.disconnected("idle");
+        assertThat(isProtected.get()).isTrue();
+
+        runtime.pass(delay);
+        assertThat(isProtected.get()).isFalse();
+    }
+
+    @Test
+    void anIntactDatabaseHoldsNothing() {
+        begin();
+        held.store().setBeganMillis(StoreKnowledge.INTACT);
+
+        assertThat(listen("deleted by SQL").isTold).isTrue();
+    }
+
+    @Test
     void holdsOnANodeThatHasNoListener() {
         HeldConfigs other = heldFor(HOLD_TIME);
         begin();
@@ -125,18 +224,23 @@ final class HoldTest {
         assertThat(other.inForce())
                 .singleElement()
                 .satisfies(hold -> assertThat(hold.md5s()).hasSize(2));
-        assertThat(other.isLost(KEY)).isTrue();
+        assertThat(other.protects(KEY, () -> OWNER)).isTrue();
     }
 
     @Test
-    void holdsANewerContentButServesTheStoredContent() {
+    void holdsANewerContentOnlyForItsApplication() {
         publish("first");
         publish("of the backup");
         begin();
-        Application newer = listen("newer");
+        Listener newer = listen("newer");
         assertThat(newer.isTold).isFalse();
-        assertThat(read()).contains("of the backup");
-        assertThat(listen("first").isTold).as("a listener with a former version").isTrue();
+        assertThatThrownBy(this::read)
+                .as("a refresh of Spring Cloud")
+                .hasMessageContaining("it is held");
+        assertThat(readAs(STRANGER)).contains("of the backup");
+        assertThat(changed(STRANGER, KEY, md5("first")))
+                .as("a listener with a former version")
+                .isTrue();
 
         write("gray", Optional.of(new GrayRelease.AddressRule("10.0.0.1")));
         assertThat(newer.isTold).as("after a gray release for another client").isFalse();
@@ -149,7 +253,7 @@ final class HoldTest {
     @Test
     void anOperatorsConsentAlsoCoversAClientThatWasAway() {
         begin();
-        Application listener = listen("last copy");
+        Listener listener = listen("last copy");
         var _ = holds.release(CALLER, List.of(KEY));
         runtime.pass(MOMENT);
         assertThat(listener.isTold).isTrue();
@@ -161,7 +265,7 @@ final class HoldTest {
     @Test
     void allHoldsEndAtTheTimeLimit() {
         begin();
-        Application listener = listen("last copy");
+        Listener listener = listen("last copy");
         runtime.pass(HOLD_TIME.minus(MOMENT));
         assertThat(listener.isTold).isFalse();
         runtime.pass(MOMENT.multipliedBy(2));
@@ -212,15 +316,15 @@ final class HoldTest {
 
         HeldConfigs off = heldFor(Duration.ZERO);
         off.store().setBeganMillis(runtime.millis());
-        off.offer(KEY, md5("last copy"));
-        assertThat(off.isLost(KEY)).isFalse();
+        off.offer(KEY, md5("last copy"), OWNER);
+        assertThat(off.protects(KEY, () -> OWNER)).isFalse();
     }
 
     @Test
     void limitsTheHoldsAndSaysSo() {
         begin();
         for (int i = 0; i < HoldView.HOLDS_MAX; i++) {
-            held.offer(new ConfigKey(Namespace.PUBLIC, "g", "d" + i), md5("any"));
+            held.offer(new ConfigKey(Namespace.PUBLIC, "g", "d" + i), md5("any"), OWNER);
         }
         assertThat(listen("one too many").isTold).isTrue();
         runtime.pass(MOMENT);
@@ -251,25 +355,33 @@ final class HoldTest {
                 .start();
     }
 
-    private Application listen(String content) {
-        var listener = new Application(md5(content));
+    private Listener listen(String content) {
+        var listener = new Listener(md5(content));
         configs.listeners().watch(CALLER, KEY, listener);
         listener.isTold = changed(KEY, listener.md5);
         return listener;
     }
 
     private boolean changed(ConfigKey key, String md5) {
+        return changed(CALLER, key, md5);
+    }
+
+    private boolean changed(Caller caller, ConfigKey key, String md5) {
         List<ListenedConfig> line =
                 List.of(ListenedConfig.of(key.dataId(), key.group(), Optional.empty(), md5));
         return !configs.listeners()
-                .findChanged(CALLER, line, READER)
+                .findChanged(caller, line, READER)
                 .toCompletableFuture()
                 .join()
                 .isEmpty();
     }
 
     private Optional<String> read() {
-        return configs.select(CALLER, KEY, READER).map(found -> found.content().text());
+        return readAs(CALLER);
+    }
+
+    private Optional<String> readAs(Caller caller) {
+        return configs.select(caller, KEY, READER).map(found -> found.content().text());
     }
 
     private void publish(String content) {
@@ -293,11 +405,11 @@ final class HoldTest {
         return ConfigContent.of(content, "text", "").md5();
     }
 
-    private static final class Application implements PushChannel {
+    private static final class Listener implements PushChannel {
         private final String md5;
         private boolean isTold;
 
-        Application(String md5) {
+        Listener(String md5) {
             this.md5 = md5;
         }
 

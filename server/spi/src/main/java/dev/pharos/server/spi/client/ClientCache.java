@@ -12,4 +12,12 @@ public interface ClientCache {
      * caller must verify the result.
      */
     CompletionStage<Optional<String>> content(ConfigKey key);
+
+    /**
+     * Asks the client for the snapshot on its disk. The text is empty if the client has no
+     * snapshot. The result is absent if the client does not answer within a second.
+     *
+     * @param tenant the namespace as the client has sent it
+     */
+    CompletionStage<Optional<String>> snapshot(ConfigKey key, String tenant);
 }

@@ -3,6 +3,7 @@ package dev.pharos.server.spi.client;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.server.spi.NodeAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -47,6 +48,21 @@ public interface ClientConnection {
 
         public boolean isPythonSdk() {
             return clientVersion.startsWith("Nacos-Python-Client");
+        }
+
+        /**
+         * Returns how long this client may wait after a reconnect before it repeats its listen
+         * requests. Returns empty if the SDK repeats them at once.
+         */
+        public Optional<Duration> listenDelay() {
+            if (!"config".equals(labels.get("module"))) {
+                return Optional.empty();
+            }
+            if (clientVersion.matches("Nacos-Go-Client:v2[.][012][.].*")) {
+                return Optional.of(Duration.ofSeconds(310));
+            }
+            return Optional.of(Duration.ofSeconds(65))
+                    .filter(_ -> clientVersion.startsWith("Nacos-Rust-Client"));
         }
 
         /** Returns the memory that this information takes. */

@@ -2,6 +2,7 @@ package dev.pharos.server.spi.client;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.spi.NodeAddress;
 import java.time.Duration;
@@ -58,7 +59,6 @@ public interface ClientDirectory {
          * to the next.
          */
         public record Origin(ConfigKey key, String ip, String app, String agent) {
-            private static final int TEXT_MAX = 100;
 
             /**
              * Identifies a client that listens to a configuration. Truncates the application name
@@ -66,11 +66,8 @@ public interface ClientDirectory {
              * has ended.
              */
             public static Origin of(ConfigKey key, Subscriber client) {
-                return new Origin(key, client.ip(), brief(client.app()), brief(client.agent()));
-            }
-
-            private static String brief(String text) {
-                return text.substring(0, Math.min(text.length(), TEXT_MAX));
+                Subscriber brief = client.brief();
+                return new Origin(key, brief.ip(), brief.app(), brief.agent());
             }
         }
 
@@ -95,6 +92,14 @@ public interface ClientDirectory {
             AWAY
         }
     }
+
+    /**
+     * A client that has not listened since it has connected, and whose SDK repeats its listen
+     * requests late after a reconnect. It may listen to any configuration of its namespace.
+     *
+     * @param isGone whether the client has disconnected again, without having read anything
+     */
+    record PendingListener(Subscriber client, Namespace namespace, boolean isGone) {}
 
     /**
      * The configuration listeners on all nodes.
@@ -212,6 +217,9 @@ public interface ClientDirectory {
      * long polls.
      */
     CompletionStage<Listeners> allListeners(List<ConfigKey> keys);
+
+    /** Returns the clients that may still repeat their listen requests. */
+    CompletionStage<List<PendingListener>> pendingListeners();
 
     /**
      * Returns the configurations that clients at an address listen to, with the md5 that they have.

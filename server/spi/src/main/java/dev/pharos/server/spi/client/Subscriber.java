@@ -14,12 +14,23 @@ import java.util.Set;
  */
 @JsonTypeName("ConnectedClient")
 public record Subscriber(@JsonIgnore String id, String ip, int port, String agent, String app) {
+    private static final int TEXT_MAX = 100;
+
     /**
      * Returns whether the client uses gRPC. The id of a gRPC connection has the form {@code
      * MILLIS_IP_PORT}.
      */
     public boolean isGrpc() {
         return id.indexOf('_') > 0;
+    }
+
+    /** Shortens the names, because the client chooses their length. */
+    public Subscriber brief() {
+        return new Subscriber(id, ip, port, brief(agent), brief(app));
+    }
+
+    private static String brief(String text) {
+        return text.substring(0, Math.min(text.length(), TEXT_MAX));
     }
 
     /** Returns whether the set contains the canonical IP address or the id of this client. */

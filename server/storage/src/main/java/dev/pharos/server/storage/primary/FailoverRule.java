@@ -89,6 +89,9 @@ record FailoverRule(int addresses, List<ServerState> servers, long databaseId, P
     }
 
     private Verdict changeTo(ServerState server) {
+        if (server.wasReplacedBy(primary) && !server.recorded().succeeds(primary)) {
+            return new Verdict.Hold(server, REPLACED);
+        }
         // The only address must lead to the server, or the server must prove its role.
         boolean isProven = server.role() == Role.MEMBER || server.role() == Role.PRIMARY;
         if (addresses > 1 && !isProven && !isFirstChoice(server)) {
@@ -99,7 +102,7 @@ record FailoverRule(int addresses, List<ServerState> servers, long databaseId, P
         boolean hasMissedFailover =
                 server.recorded().term() < primary.term() && !server.recorded().succeeds(primary);
         if (primary.term() > 0 && (server.data() == Data.BEHIND || hasMissedFailover)) {
-            return new Verdict.Hold(server, server.wasReplacedBy(primary) ? REPLACED : BEHIND);
+            return new Verdict.Hold(server, BEHIND);
         }
         return new Verdict.FailOver(server);
     }

@@ -99,7 +99,7 @@ final class FailoverRuleTest {
                         hold(1, FailoverRule.UNPROVEN)),
                 argumentSet(
                         "a former primary",
-                        rule(2, SECOND, at(0, PRIMARY, FIRST, COMPLETE)),
+                        rule(2, SECOND, at(0, UNKNOWN, FIRST, COMPLETE)),
                         hold(0, FailoverRule.REPLACED)),
                 argumentSet(
                         "a former primary that has replicated, and was promoted again",
