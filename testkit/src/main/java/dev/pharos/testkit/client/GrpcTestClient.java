@@ -66,6 +66,15 @@ public final class GrpcTestClient implements AutoCloseable {
         return open(NettyChannelBuilder.forAddress(server, port).usePlaintext(), ip);
     }
 
+    /** Connects a client for configurations, which says that it is this SDK. */
+    public static GrpcTestClient openAs(String clientVersion, int port, String ip) {
+        return open(
+                NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext(),
+                ip,
+                "{\"clientVersion\":\"%s\",\"labels\":{\"module\":\"config\"}}"
+                        .formatted(clientVersion));
+    }
+
     /** Connects a client for locks, in one attempt. Fails: {@code CompletionException}. */
     public static GrpcTestClient openForLocks(String server, int port) {
         GrpcTestClient client =
@@ -109,15 +118,19 @@ public final class GrpcTestClient implements AutoCloseable {
                 ip);
     }
 
+    private static GrpcTestClient open(NettyChannelBuilder server, String ip) {
+        return open(server, ip, "{\"clientVersion\":\"Nacos-Java-Client:v2.5.1\"}");
+    }
+
     /**
      * Repeats the set-up as real clients do: a node closes a connection whose set-up takes some
      * seconds, as on a busy machine.
      */
-    private static GrpcTestClient open(NettyChannelBuilder server, String ip) {
+    private static GrpcTestClient open(NettyChannelBuilder server, String ip, String setUp) {
         for (int attempt = 1; ; attempt++) {
             GrpcTestClient client = new GrpcTestClient(server, ip);
             try {
-                client.setUp("{\"clientVersion\":\"Nacos-Java-Client:v2.5.1\"}");
+                client.setUp(setUp);
                 return client;
             } catch (CompletionException closed) {
                 client.close();

@@ -47,6 +47,27 @@ final class HoldClientIT {
     }
 
     @Test
+    void aJavaApplicationWithoutAListenerKeepsItsSnapshot() {
+        ClientRelease sdk = ClientRelease.NACOS_2_5;
+        try (NodeProcess node = NodeProcess.start(FOLDER.resolve("first"))) {
+            node.curl().publishUntilAccepted(GROUP, sdk.name(), CONTENT);
+            ClientWorkspace home = ClientWorkspace.at(node.address(), node.folder(), sdk.name());
+            clients.put(sdk, ClientProcess.start(sdk, home).open());
+            await().until(() -> read(sdk), CONTENT::equals);
+            node.kill();
+            Folders.emptied(node.folder().resolve("data"));
+            node.restart();
+
+            await().atMost(RECONNECT)
+                    .until(
+                            () -> {
+                                assertThat(read(sdk)).isEqualTo(CONTENT);
+                                return held(node).contains(sdk.name());
+                            });
+        }
+    }
+
+    @Test
     @EnabledIfSystemProperty(
             named = "tests.clients",
             matches = "true",
@@ -93,9 +114,10 @@ final class HoldClientIT {
             for (NodeProcess node : nodes) {
                 await(sdk.title())
                         .atMost(RECONNECT)
-                        .until(
-                                () -> node.curl().tryRead(GROUP, sdk.name()).statusCode(),
-                                status -> status == 409);
+                        .until(() -> held(node), seen -> seen.contains('"' + sdk.name() + '"'));
+                assertThat(node.curl().tryRead(GROUP, sdk.name()).statusCode())
+                        .as("a read of another application")
+                        .isEqualTo(404);
             }
         }
         assertThat(first.curl().tryRead(GROUP, "optional").statusCode()).isEqualTo(404);
@@ -116,6 +138,10 @@ final class HoldClientIT {
                     .as(sdk.title())
                     .contains("published again");
         }
+    }
+
+    private static String held(NodeProcess node) {
+        return node.curl().send("GET", "/v3/admin/ops/config/recovery").body();
     }
 
     private String read(ClientRelease sdk) {

@@ -54,7 +54,9 @@ final class HoldFaultIT {
             node.restart();
             assertThat(isTold(node, "app", "newer")).isFalse();
             assertThat(isTold(node, "created-later", "new")).isFalse();
-            assertThat(node.curl().read(GROUP, "app")).isEqualTo("older");
+            assertThat(status(node, "app"))
+                    .as("a read of the listener's application")
+                    .isEqualTo(409);
 
             node.stop();
             node.restart();

@@ -15,6 +15,7 @@ import dev.pharos.server.service.recovery.RecoveryChoice;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.client.CachingClient;
+import dev.pharos.testkit.client.GrpcTestClient;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.EmbeddedNode;
@@ -183,6 +184,34 @@ final class ConfigRecoveryTest {
                 .contains("1 can return, 0 need a choice, 0 cannot return", "may still return");
         assertThat(preview.status()).isOne();
         assertThat(silent.questions()).isLessThan(10);
+    }
+
+    @Test
+    void countsAClientThatHasNotListenedAgain() throws Exception {
+        start(Map.of());
+        String oldGo = "Nacos-Go-Client:v2.2.2";
+        String read = "{\"dataId\":\"lost\",\"group\":\"G\"}";
+        String file = Files.writeString(folder.resolve("new"), "new").toString();
+        String[] put = {"config", "put", "other", file, "--wait", "--timeout", "1s"};
+        closing.push(GrpcTestClient.openAs("Nacos-Go-Client:v2.3.5", port + 1000, "127.0.2.2"));
+        assertThat(recover().status()).as("with an SDK that listens at once").isZero();
+
+        try (var _ = GrpcTestClient.openAs(oldGo, port + 1000, "127.0.2.1")) {
+            Cli.Result waited = pharos(put);
+            assertThat(waited.status()).isOne();
+            assertThat(waited.text()).contains("127.0.2.1", "has not listened");
+            assertThat(recover().status()).isOne();
+            await().until(
+                            () -> pharos("doctor").text(),
+                            seen -> seen.contains("listeners-pending"));
+        }
+        await().until(() -> pharos(put).status(), status -> status == 0);
+
+        try (var restarted = GrpcTestClient.openAs(oldGo, port + 1000, "127.0.2.1");
+                var stranger = GrpcTestClient.openAs(oldGo, port + 1000, "127.0.2.3")) {
+            assertThat(restarted.ask("ConfigQueryRequest", read)).contains("it is held");
+            assertThat(stranger.ask("ConfigQueryRequest", read)).contains("config data not exist");
+        }
     }
 
     @Test
