@@ -192,7 +192,7 @@ final class ConfigRecoveryTest {
         String oldGo = "Nacos-Go-Client:v2.2.2";
         String read = "{\"dataId\":\"lost\",\"group\":\"G\"}";
         String file = Files.writeString(folder.resolve("new"), "new").toString();
-        String[] put = {"config", "put", "other", file, "--wait", "--timeout", "1s"};
+        String[] put = {"config", "put", "other", file, "--wait", "--timeout", "1"};
         closing.push(GrpcTestClient.openAs("Nacos-Go-Client:v2.3.5", port + 1000, "127.0.2.2"));
         assertThat(recover().status()).as("with an SDK that listens at once").isZero();
 

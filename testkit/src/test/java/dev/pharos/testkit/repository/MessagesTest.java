@@ -1,5 +1,6 @@
 package dev.pharos.testkit.repository;
 
+import dev.pharos.testkit.cluster.OperatorLogin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.Catalogue;
@@ -214,17 +215,10 @@ final class MessagesTest {
         try (NodeCluster cluster = NodeCluster.startFrom(build, folder.resolve("nodes"), 2)) {
             String data = "--data=" + cluster.follower().folder().resolve("data");
             try (NodeProcess other = NodeProcess.start(folder.resolve("other"))) {
-                assertThat(
-                                Cli.run(
-                                                "link",
-                                                "add",
-                                                "old",
-                                                "--to",
-                                                other.address(),
-                                                "--apply",
-                                                data)
-                                        .status())
-                        .isZero();
+                List<String> words =
+                        new ArrayList<>(List.of("link", "add", "old", "--to", other.address(), "--apply", data));
+                words.addAll(OperatorLogin.optionsFor(other.address()));
+                assertThat(Cli.run(words.toArray(String[]::new)).status()).isZero();
             }
             assertThat(Cli.run("user", "add", "ann", data).status()).isZero();
 
