@@ -39,7 +39,7 @@ final class RecoveryTest {
                                             run(behind, "cluster", "recover"),
                                             "the newest data is on " + newest.address(),
                                             "no acknowledged write",
-                                            "nothing was changed"));
+                                            "pharos cluster recover --yes"));
             assertThat(behind.curl().tryPublish("g", "app", "refused").statusCode()).isEqualTo(503);
 
             Cli.Result recovered = run(behind, "cluster", "recover", "--yes");
@@ -64,6 +64,39 @@ final class RecoveryTest {
             cluster.nodes().forEach(NodeProcess::restart);
             behind.curl().publishUntilAccepted("g", "later", "2");
             cluster.nodes().forEach(node -> node.curl().awaitContent("g", "app", "new"));
+        }
+    }
+
+    /** A frozen member is as silent as a member behind a broken network. */
+    @Test
+    void givesUpASilentMemberOnlyIfTheOperatorStatesThatItHasStopped() throws IOException {
+        try (NodeCluster cluster = NodeCluster.start(Path.of("target", "recovery-silent"), 3)) {
+            NodeProcess remaining = cluster.nodes().get(0);
+            NodeProcess killed = cluster.nodes().get(1);
+            NodeProcess silent = cluster.nodes().get(2);
+            remaining.curl().publishUntilAccepted("g", "app", "kept");
+            remaining.curl().awaitContent("g", "app", "kept");
+            killed.kill();
+            silent.freeze();
+            String named = "may be running: " + silent.address() + ";";
+            await().untilAsserted(
+                            () ->
+                                    assertThat(run(remaining, "cluster", "recover").text())
+                                            .contains(named, "--stopped")
+                                            .doesNotContain("`pharos"));
+
+            assertRefused(run(remaining, "cluster", "recover", "--yes"), named);
+            assertRefused(
+                    run(remaining, "cluster", "recover", "--yes", "--stopped", killed.address()),
+                    named);
+            assertThat(remaining.curl().tryPublish("g", "other", "split").statusCode())
+                    .isEqualTo(503);
+
+            Cli.Result recovered =
+                    run(remaining, "cluster", "recover", "--yes", "--stopped", silent.address());
+            assertThat(recovered.status()).as(recovered.text()).isZero();
+            remaining.curl().publishUntilAccepted("g", "later", "1");
+            remaining.curl().awaitContent("g", "app", "kept");
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -17,6 +18,8 @@ final class Remedies {
 
     private static final Pattern MEMBERSHIP =
             Pattern.compile("(\\S+) belongs to the cluster ([\\w.]+)");
+
+    private static final Pattern SILENT = Pattern.compile("and may be running: ([^;]+);");
 
     private final Site site;
     private final Api api;
@@ -195,8 +198,23 @@ final class Remedies {
             return false;
         }
         tell(advice, "types the command");
-        terminal.follow(advice.reporter(), command.get()).ifPresent(this::heedRefusal);
+        terminal.follow(advice.reporter(), command.get())
+                .ifPresent(
+                        refusal -> {
+                            heedRefusal(refusal);
+                            stateStopped(advice.reporter(), refusal);
+                        });
         return true;
+    }
+
+    /** Answers a recovery that asks about silent members, if their machines no longer exist. */
+    private void stateStopped(Machine machine, String refusal) {
+        Matcher silent = SILENT.matcher(refusal);
+        if (silent.find() && site.namedIn(silent.group(1)).isEmpty()) {
+            String members = silent.group(1).replace(" ", "");
+            terminal.follow(machine, "pharos cluster recover --yes --stopped " + members)
+                    .ifPresent(this::heedRefusal);
+        }
     }
 
     /** A refusal in words sends the operator back to the findings, which must then say more. */

@@ -4,6 +4,7 @@ import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
 
+import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
@@ -56,6 +57,12 @@ public record MaintenanceEndpoints(
                     .plainFlag()
                     .or(false);
 
+    private static final Param<List<String>> STOPPED =
+            text("stopped")
+                    .about("the silent members that you know to be stopped, separated by commas")
+                    .as(CommaList::parse)
+                    .or(List.of());
+
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
@@ -91,8 +98,9 @@ public record MaintenanceEndpoints(
                                         + " majority of the members is lost permanently, or"
                                         + " previews that. Nacos has no such endpoint")
                         .at("/v3/admin/core/cluster/recover")
-                        .takes(CONFIRMED)
-                        .blocking(request -> recover(request.get(CONFIRMED))));
+                        .takes(CONFIRMED, STOPPED)
+                        .blocking(
+                                request -> recover(request.get(CONFIRMED), request.get(STOPPED))));
     }
 
     private Maintenance cluster() {
@@ -148,14 +156,15 @@ public record MaintenanceEndpoints(
         return Results.ok();
     }
 
-    private HttpResponse recover(boolean isConfirmed) {
-        RecoveryPlan plan = cluster().recover(isConfirmed);
+    private HttpResponse recover(boolean isConfirmed, List<String> stopped) {
+        RecoveryPlan plan = cluster().recover(isConfirmed, stopped);
         return Results.object(
                 json ->
                         json.flag("recovered", isConfirmed)
                                 .text("source", plan.source())
                                 .texts("remaining", plan.remaining())
                                 .texts("lost", plan.lost())
+                                .texts("silent", plan.silent())
                                 .flag("whole", plan.isWhole())
                                 .number("entriesLost", plan.entriesLost()));
     }

@@ -3,7 +3,10 @@ package dev.pharos.server.cli.node;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.options.NodeCommand;
+import dev.pharos.server.spi.cluster.RecoveryPlan;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,14 +23,27 @@ import picocli.CommandLine.Option;
                     + " then join the cluster.",
             "",
             "Without --yes, the command only says what would be lost, and the exit code"
-                    + " is 1. The command refuses while a missing member is known to run."
+                    + " is 1. The command refuses while a missing member is known to run. If a missing member does not answer at all, check that it is off, and name it in --stopped."
         },
-        footer = {"  pharos cluster recover", "  pharos cluster recover --yes"})
+        footer = {
+            "  pharos cluster recover",
+            "  pharos cluster recover --yes",
+            "  pharos cluster recover --yes --stopped 10.0.0.12:8848,10.0.0.13:8848"
+        })
 final class RecoverCli implements Callable<Integer> {
     @Mixin private NodeCommand command = new NodeCommand();
 
     @Option(names = "--yes", description = "Give up the missing members and their data.")
     private boolean isConfirmed;
+
+    @Option(
+            names = "--stopped",
+            split = ",",
+            paramLabel = "HOST:PORT",
+            description =
+                    "State that these silent members are switched off or destroyed. If they are"
+                            + " still running, they can continue as a second cluster.")
+    private List<String> stopped = new ArrayList<>();
 
     @Override
     public Integer call() throws IOException {
@@ -36,7 +52,11 @@ final class RecoverCli implements Callable<Integer> {
                 command.node()
                         .call(
                                 "/v3/admin/core/cluster/recover",
-                                Map.of("confirmed", String.valueOf(isConfirmed)));
+                                Map.of(
+                                        "confirmed",
+                                        String.valueOf(isConfirmed),
+                                        "stopped",
+                                        String.join(",", stopped)));
         Phrase lost = Phrase.list(plan.texts("lost"));
         command.result(json -> json.members(plan));
         command.line(
@@ -45,6 +65,15 @@ final class RecoverCli implements Callable<Integer> {
                         .with("source", plan.text("source", "")));
         command.line(new Phrase("removed: the members {nodes}").with("nodes", lost));
         command.line(loss(plan));
+        List<String> silent = plan.texts("silent");
+        if (!isConfirmed && !silent.isEmpty()) {
+            return command.negative(
+                    new Phrase(
+                                    "nothing was changed. These members do not answer, and may be"
+                                            + " running: {nodes}; {remedy}")
+                            .with("nodes", Phrase.list(silent))
+                            .with("remedy", RecoveryPlan.SILENT_REMEDY));
+        }
         if (!isConfirmed) {
             return command.negative(
                     new Phrase(

@@ -67,9 +67,9 @@ public record ClusterMaintenance(
     }
 
     @Override
-    public RecoveryPlan recover(boolean isConfirmed) {
+    public RecoveryPlan recover(boolean isConfirmed, List<String> stopped) {
         FaultException.throwIfPresent(membership.removedReason());
-        return membership.recovery().run(isConfirmed);
+        return membership.recovery().run(isConfirmed, stopped);
     }
 
     @Override

@@ -101,14 +101,21 @@ final class ClusterRecovery {
     }
 
     /** See {@link Maintenance#recover}. */
-    RecoveryPlan run(boolean isConfirmed) {
+    RecoveryPlan run(boolean isConfirmed, List<String> stopped) {
         MembershipStatus status = freshStatus.get();
         List<Survivor> all = survivors(status);
         if (all.isEmpty()) {
             throw new FaultException(status.noLeader());
         }
         Survivor source = Survivor.newest(all);
+        List<String> silent =
+                source.lost().keySet().stream()
+                        .filter(member -> !status.hasStopped(member))
+                        .map(status::nameOf)
+                        .sorted()
+                        .toList();
         if (isConfirmed) {
+            requireStatement(silent, stopped);
             decide(
                     new Decision(
                             status.content().cluster().orElseThrow(),
@@ -121,11 +128,27 @@ final class ClusterRecovery {
                 status.nameOf(source.id()),
                 all.stream().map(one -> status.nameOf(one.id())).sorted().toList(),
                 source.lost().values().stream().sorted().toList(),
+                silent,
                 2 * source.lost().size() <= source.voters().size(),
                 Math.max(
                         0,
                         all.stream().mapToLong(Survivor::lostApplied).max().orElse(0)
                                 - source.end().index()));
+    }
+
+    /** No node can tell a destroyed machine from a broken network, so an operator must say it. */
+    private static void requireStatement(List<String> silent, List<String> stopped) {
+        List<String> unknown = silent.stream().filter(one -> !stopped.contains(one)).toList();
+        if (!unknown.isEmpty()) {
+            throw new Survivor.Objection(
+                            new Phrase("these members do not answer, and may be running: {nodes}")
+                                    .with("nodes", Phrase.list(unknown)),
+                            RecoveryPlan.SILENT_REMEDY)
+                    .refusal();
+        }
+        if (!silent.isEmpty()) {
+            LOG.warn("an operator has stated that silent members have stopped: members={}", silent);
+        }
     }
 
     private List<Survivor> survivors(MembershipStatus status) {

@@ -9,6 +9,7 @@ import dev.pharos.server.cluster.report.ClusterLineage;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeReport;
 import dev.pharos.server.cluster.report.SeedStatus;
+import dev.pharos.server.cluster.transport.PeerProblem;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.RaftRole;
@@ -177,6 +178,19 @@ public record MembershipStatus(
                 .flatMap(SeedStatus::clusterOfData)
                 .filter(theirs -> ClusterLineage.replaces(ours, theirs))
                 .isPresent();
+    }
+
+    /**
+     * Returns whether a missing member has shown that it no longer serves: its machine refuses
+     * connections, a new node has its address, or an earlier recovery has excluded it.
+     */
+    boolean hasStopped(NodeId member) {
+        return isEmptied(member)
+                || isLeftBehind(member)
+                || findStatus(member)
+                        .filter(seed -> seed.problem().kind() == PeerProblem.Kind.REFUSED)
+                        .filter(seed -> !seed.isRunning())
+                        .isPresent();
     }
 
     /** Returns the remedies for the given members that are running but unreachable. */

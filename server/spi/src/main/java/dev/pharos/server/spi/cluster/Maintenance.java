@@ -2,6 +2,7 @@ package dev.pharos.server.spi.cluster;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -34,8 +35,10 @@ public interface Maintenance {
      * this node can see a way that gives up no member.
      *
      * @param isConfirmed false to change nothing, and only return the plan
+     * @param stopped the members that the operator knows to be stopped. A confirmed recovery fails
+     *     unless they include all silent members.
      */
-    RecoveryPlan recover(boolean isConfirmed);
+    RecoveryPlan recover(boolean isConfirmed, List<String> stopped);
 
     /**
      * Transfers leadership to another node, and returns the new leader. This node does not have to
