@@ -144,7 +144,7 @@ test('a note offers a button for a different description', async () => {
   await expect.poll(() => read(config('d.txt')), WAIT).toMatchObject({ desc: 'theirs' });
 });
 
-test('a copy shows its origin, and its edit reaches the original', async () => {
+test('a copy names its original, and cannot be edited', async () => {
   const page = await open('services/detail?serviceName=orders');
   await page.getByText('copy from old', { exact: true }).waitFor();
   expect(await page.getByText('gRPC client').count()).toBe(0);
@@ -152,11 +152,8 @@ test('a copy shows its origin, and its edit reaches the original', async () => {
   const row = page.getByRole('row', { name: /127\.0\.0\.21/ });
   await row.getByText('Change the original on old').waitFor();
   expect(await row.getByRole('button', { name: 'Delete' }).count()).toBe(0);
-  await row.getByRole('button', { name: 'Edit' }).click();
-  await dialog(page).getByText('affects the clients of both sides').waitFor();
-  await dialog(page).getByLabel('Weight').fill('3');
-  await answer(page, 'Save');
-  await expect.poll(() => there('GET', 'v1/ns/instance/list', orders), WAIT).toContain('"weight":3');
+  expect(await row.getByRole('button', { name: 'Edit' }).count()).toBe(0);
+  expect(await row.getByRole('switch').isDisabled()).toBe(true);
 
   await page.getByRole('tab', { name: 'Events' }).click();
   await page.getByText('The link old has updated its copies').waitFor();

@@ -8,7 +8,7 @@ type Values = Record<string, string>;
 const SHOWN = 3;
 
 /** Returns whether a link has added this key, to mark an instance as a copy. */
-export const isCopyMark = (key: string) => key === 'sourceClusterId' || key === 'pharos.link';
+const isCopyMark = (key: string) => key === 'sourceClusterId' || key === 'pharos.link';
 
 /** Metadata in a line. */
 export function Metadata({ values }: { values: Values }) {

@@ -16,6 +16,8 @@ const REASONS: Record<string, Text> = {
     'It was removed in this cluster. Remove it on the other side too, or click "Overwrite" to copy it again.',
   'removed-there':
     'It was removed on the other side. Remove it in this cluster too, or click "Overwrite" to copy it again.',
+  'edit-refused':
+    'Somebody has edited this copy on the other side. The link keeps the edit until you make the same change to the original, or click "Overwrite".',
   'many-removed':
     'Many configurations have disappeared from the source at once. If that was intended, click "Overwrite". The link then deletes this copy.',
   protected:
@@ -32,6 +34,7 @@ const EFFECTS: Record<string, Text> = {
   'changed-there': 'The version of this cluster replaces the version of the other side.',
   'removed-here': 'The link creates the configuration again in this cluster.',
   'removed-there': 'The link creates the configuration again on the other side.',
+  'edit-refused': 'The link discards the edit, and gives the copy the values of its original.',
   'many-removed': 'The link deletes the copy, because the original was deleted.',
 };
 

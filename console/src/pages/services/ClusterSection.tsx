@@ -17,7 +17,7 @@ import { plain } from '../../components/text';
 import { useAction } from '../../components/useAction';
 import { useConfirm } from '../../components/useConfirm';
 import { useTranslation } from '../../i18n';
-import { originOf } from './copies';
+import { isLinkCopy, originOf } from './copies';
 import { HealthCheckDialog } from './HealthCheckDialog';
 import { InstanceDialog } from './InstanceDialog';
 import { InstanceHealth } from './InstanceHealth';
@@ -67,30 +67,7 @@ export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
   const findUnconfirmed = ({ ip, port }: Instance) => unconfirmed.find((one) => one.ip === ip && one.port === port);
   const isLast = (instance: Instance) =>
     instance.enabled && instance.healthy && instance.weight > 0 && instances.data?.service.callableCount === 1;
-  const switchOffCopy = (instance: Instance) => {
-    confirm({
-      title: t('Switch off {name}?', { name: nameOf(instance) }),
-      effect: (
-        <>
-          <p>
-            {t(
-              'This instance is a copy from {origin}. A link passes a new weight or state on to the original, so the change affects the clients of both sides. The link undoes a change of the metadata.',
-              { origin: originOf(instance) },
-            )}
-          </p>
-          {isLast(instance) && <LastInstance place={place} />}
-        </>
-      ),
-      button: 'Switch off',
-      done: 'The instance is switched off',
-      change: () => overrideInstance(place, instance, { enabled: false }),
-    });
-  };
   const switchTo = (instance: Instance, enabled: boolean) => {
-    if (!enabled && originOf(instance) !== '') {
-      switchOffCopy(instance);
-      return;
-    }
     const change = () => overrideInstance(place, instance, { enabled });
     const done = enabled ? 'The instance is switched on' : 'The instance is switched off';
     if (enabled || !isLast(instance)) {
@@ -184,7 +161,7 @@ export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
               <Switch
                 size="small"
                 checked={one.enabled}
-                disabled={!canWrite}
+                disabled={!canWrite || isLinkCopy(one)}
                 aria-label={t('Takes calls')}
                 onChange={(enabled) => switchTo(one, enabled)}
               />
@@ -226,9 +203,11 @@ export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
             render: (_, one) =>
               canWrite && (
                 <>
-                  <Button type="link" size="small" onClick={() => setEdited(one)}>
-                    {t('Edit')}
-                  </Button>
+                  {!isLinkCopy(one) && (
+                    <Button type="link" size="small" onClick={() => setEdited(one)}>
+                      {t('Edit')}
+                    </Button>
+                  )}
                   {one.override && (
                     <Button type="link" size="small" onClick={() => reset(one)}>
                       {t('Reset')}

@@ -1,12 +1,11 @@
-import { Alert, Form, InputNumber, Switch } from 'antd';
+import { Form, InputNumber, Switch } from 'antd';
 import { overrideInstance } from '../../api/services';
 import type { Instance, Override, ServiceKey } from '../../api/types';
 import { FormDialog } from '../../components/FormDialog';
-import { fromRows, isCopyMark, MetadataEditor, toRows, type Row } from '../../components/Metadata';
+import { fromRows, MetadataEditor, toRows, type Row } from '../../components/Metadata';
 import { InNamespace } from '../../components/NamespaceTag';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
-import { originOf } from './copies';
 
 interface Values {
   weight: number;
@@ -23,11 +22,7 @@ interface Props {
 /** Overrides what was edited; all else goes on following the registration. */
 export function InstanceDialog({ place, instance, onClose }: Props) {
   const { t } = useTranslation();
-  const origin = originOf(instance);
-  // The marks of a copy cannot be edited, because a link recognizes its copies by them.
-  const rows = toRows(instance.metadata).filter(
-    ([key]) => origin === '' || !isCopyMark(key) || key in (instance.override?.metadata ?? {}),
-  );
+  const rows = toRows(instance.metadata);
   const change = async ({ weight, enabled, metadata }: Values) => {
     const overridden = instance.override?.metadata ?? {};
     const typed = fromRows(metadata);
@@ -55,17 +50,6 @@ export function InstanceDialog({ place, instance, onClose }: Props) {
       change={change}
       onClose={onClose}
     >
-      {origin !== '' && (
-        <Alert
-          className="gap-below breaking"
-          type="info"
-          showIcon
-          title={t(
-            'This instance is a copy from {origin}. A link passes a new weight or state on to the original, so the change affects the clients of both sides. The link undoes a change of the metadata.',
-            { origin },
-          )}
-        />
-      )}
       <Form.Item
         name="weight"
         label={t('Weight')}

@@ -7,6 +7,9 @@ import { useTranslation } from '../../i18n';
 export const originOf = ({ metadata }: Pick<Instance, 'metadata'>): string =>
   plain(metadata['sourceClusterId']?.trim() ?? '');
 
+/** Returns whether a link has made this instance. The server refuses to edit such a copy. */
+export const isLinkCopy = ({ metadata }: Pick<Instance, 'metadata'>): boolean => Boolean(metadata['pharos.link']);
+
 /** Marks a copy of an instance. It shows nothing if the origin is empty. */
 export function CopyTag({ origin }: { origin: string }) {
   const { t } = useTranslation();

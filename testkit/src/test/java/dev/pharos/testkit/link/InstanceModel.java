@@ -48,9 +48,6 @@ final class InstanceModel implements AutoCloseable {
         /** The sides that have changed the address since the link last had time to act. */
         final Set<Visitor> unsettled = new HashSet<>();
 
-        /** Whether an edit of the copy may or may not still reach the original. */
-        boolean isUndecided;
-
         Address(String service, int port) {
             this.service = service;
             this.port = port;
@@ -211,9 +208,7 @@ final class InstanceModel implements AutoCloseable {
         any(one -> !one.apps.isEmpty())
                 .ifPresent(
                         address -> {
-                            if (address.unsettled.size() > 1
-                                    || address.isUndecided
-                                    || !LinkedPair.isOtherPharos()) {
+                            if (address.unsettled.size() > 1 || !LinkedPair.isOtherPharos()) {
                                 move.calm();
                             }
                             Visitor side = move.pick(List.copyOf(address.apps.keySet()));
@@ -225,65 +220,34 @@ final class InstanceModel implements AutoCloseable {
                         });
     }
 
-    /** Changes the weight or the enabled state of a copy. The edit must reach the original. */
+    /**
+     * Edits a copy. A Pharos must refuse the edit. On a Nacos, the link must keep the edit and name
+     * it, until the operator discards it. The original never changes.
+     */
     void editCopy(Predicate<Visitor> atSide, Runnable before) {
         any(one -> one.apps.size() == 1 && atSide.test(move.opposite(home(one))))
                 .ifPresent(
                         address -> {
                             move.calm();
                             before.run();
-                            List<Object> values =
-                                    edit(
-                                                    move.opposite(home(address)),
-                                                    address,
-                                                    move.random.nextInt(2))
-                                            .orElseThrow();
-                            Set<Object> allowed = address.apps.get(home(address)).allowed();
-                            allowed.removeIf(value -> !(value instanceof String));
-                            allowed.addAll(values.subList(0, 2));
-                            address.edited.add(home(address));
+                            Visitor side = move.opposite(home(address));
+                            var accepted = edit(side, address, move.random.nextInt(3));
+                            assertThat(accepted.isEmpty())
+                                    .as("the edit of the copy %s %s is refused", address, side)
+                                    .isEqualTo(
+                                            side.equals(move.here) || LinkedPair.isOtherPharos());
+                            accepted.ifPresent(values -> discardEdit(address, values));
                             move.calm();
                         });
     }
 
-    /** Changes the metadata of a copy. The link must undo the edit, and say so. */
-    void editMetadataOfCopy() {
-        any(one -> one.apps.size() == 1)
-                .ifPresent(
-                        address -> {
-                            move.calm();
-                            edit(move.opposite(home(address)), address, 2).orElseThrow();
-                            move.calm();
-                            String item =
-                                    move.judge.instanceName(
-                                            address.service, "127.0.0.1:" + address.port);
-                            move.eventually(
-                                    () ->
-                                            assertThat(Judge.named(move.judge.status()))
-                                                    .contains(item));
-                        });
-    }
-
-    /** Edits a copy at any moment, and maybe also its original. Each of the edits may win. */
-    void editInAHurry() {
-        any(one -> one.apps.size() == 1)
-                .ifPresent(
-                        address -> {
-                            Visitor home = home(address);
-                            for (Visitor side :
-                                    List.of(move.opposite(home), home)
-                                            .subList(0, 1 + move.random.nextInt(2))) {
-                                edit(side, address, move.random.nextInt(2))
-                                        .ifPresent(
-                                                values ->
-                                                        address.apps
-                                                                .get(home)
-                                                                .allowed()
-                                                                .addAll(values));
-                            }
-                            address.edited.add(home);
-                            address.isUndecided = true;
-                        });
+    private void discardEdit(Address address, List<Object> values) {
+        String item = move.judge.instanceName(address.service, "127.0.0.1:" + address.port);
+        move.eventually(() -> assertThat(Judge.named(move.judge.status())).contains(item));
+        assertThat(shown(move.there, address))
+                .map(one -> List.<Object>of(one.weight(), one.enabled(), one.metadata().get(NOTE)))
+                .containsExactly(values);
+        move.eventually(() -> move.pair.pharosOk("link", "overwrite", "old", item));
     }
 
     /**
@@ -331,9 +295,6 @@ final class InstanceModel implements AutoCloseable {
                                     address,
                                     side,
                                     values);
-                            address.edited.add(side);
-                            address.unsettled.add(side);
-                            address.earlierValues.addAll(values);
                             String json =
                                     metadata.entrySet().stream()
                                             .map(
@@ -355,12 +316,13 @@ final class InstanceModel implements AutoCloseable {
                                             "" + enabled,
                                             "metadata",
                                             json);
-                            return Optional.of(values)
-                                    .filter(
-                                            _ ->
-                                                    side.send("PUT", Visitor.INSTANCE, form)
-                                                                    .statusCode()
-                                                            == 200);
+                            if (side.send("PUT", Visitor.INSTANCE, form).statusCode() != 200) {
+                                return Optional.empty();
+                            }
+                            address.edited.add(side);
+                            address.unsettled.add(side);
+                            address.earlierValues.addAll(values);
+                            return Optional.of(values);
                         });
     }
 
@@ -416,10 +378,6 @@ final class InstanceModel implements AutoCloseable {
                 address.edited.add(move.here);
             }
         }
-    }
-
-    boolean hasUndecidedEdit() {
-        return addresses.stream().anyMatch(one -> one.isUndecided);
     }
 
     boolean hasApplicationsThere() {
@@ -493,7 +451,6 @@ final class InstanceModel implements AutoCloseable {
     void settled() {
         for (Address address : addresses) {
             address.unsettled.clear();
-            address.isUndecided = false;
         }
     }
 

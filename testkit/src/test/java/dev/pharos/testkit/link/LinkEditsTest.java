@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.testkit.cluster.Cli;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,12 +34,7 @@ final class LinkEditsTest {
         pair.close();
     }
 
-    /** Edits an instance as the console of Nacos does, which sends all metadata back. */
-    private static void edit(
-            Site site, String service, double weight, boolean isEnabled, String note) {
-        send("PUT", site, service, weight, isEnabled, note);
-    }
-
+    /** Sends all metadata back, as the console of Nacos does. */
     private static void send(
             String method,
             Site site,
@@ -92,29 +89,63 @@ final class LinkEditsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anEditOfACopyReachesTheOriginalAndDoesNotHideLaterChanges(boolean isOriginalHere) {
+    void pharosRefusesEveryEditOfACopyAndNamesTheOriginal(boolean isOriginalHere) {
+        assumeTrue(!isOriginalHere || LinkedPair.isOtherPharos(), "Nacos accepts the edits");
         String service = "edited-" + isOriginalHere;
         Site home = isOriginalHere ? pair.here : pair.there;
         Site away = isOriginalHere ? pair.there : pair.here;
-        home.register(service, 81, "first");
+        home.register(service, 81, "first", "ephemeral", "false");
         awaitOnBothSides(service, 1, true, "first");
-        home.register(service, 81, "first", "weight", "2");
-        awaitOnBothSides(service, 2, true, "first");
+        String[] form = {
+            "namespaceId", away.namespace,
+            "ip", "127.0.0.1",
+            "port", "81",
+            "weight", "3",
+            "enabled", "false",
+            "metadata", "{\"note\":\"edited\"}",
+            "instances", "[{\"ip\":\"127.0.0.1\",\"port\":81}]"
+        };
+        String[] refusal = {"copy", service + " at " + (isOriginalHere ? "pharos" : "old")};
 
-        edit(away, service, 3, false, "first");
-        awaitOnBothSides(service, 3, false, "first");
-        await().untilAsserted(
-                        () ->
-                                assertThat(pair.here.curl.ask("GET", "/v3/console/ops/audit"))
-                                        .contains("\"link old\""));
-        home.instance("PATCH", service, 81, "weight", "4", "enabled", "true");
-        awaitOnBothSides(service, 4, true, "first");
-        home.register(service, 81, "second");
-        awaitOnBothSides(service, 4, true, "second");
+        for (String request :
+                List.of(
+                        "PUT /v1/ns/instance",
+                        "PATCH /v1/ns/instance",
+                        "PUT /v1/ns/instance/metadata/batch",
+                        "DELETE /v1/ns/instance/metadata/batch",
+                        "PUT /v2/ns/instance",
+                        "PATCH /v2/ns/instance",
+                        "PUT /v3/admin/ns/instance",
+                        "PUT /v3/admin/ns/instance/partial",
+                        "PUT /v3/console/ns/instance")) {
+            String[] words = request.split(" ", -1);
+            String name = words[0].equals("PATCH") ? Site.GROUP + "@@" + service : service;
+            String token = OperatorLogin.token(away.address).orElseThrow();
+            var response =
+                    away.curl.send(
+                            words[0],
+                            words[1],
+                            Site.concat(form, "serviceName", name, "accessToken", token));
+            assertThat(response.body()).as(request).contains(refusal);
+            assertThat(response.statusCode()).as(request).isBetween(400, 409);
+        }
+        Cli.Result disabled =
+                Cli.runAt(
+                        away.address,
+                        "service",
+                        "disable",
+                        service,
+                        "127.0.0.1:81",
+                        "--namespace",
+                        away.namespace);
+        assertThat(disabled.text()).contains(refusal);
+        assertThat(disabled.status()).isNotZero();
+        awaitOnBothSides(service, 1, true, "first");
 
-        edit(away, service, 4, true, "edited");
-        pair.here.awaitStatus("undone: somebody has changed", service + " 127.0.0.1:81");
-        awaitOnBothSides(service, 4, true, "second");
+        home.instance(
+                "PATCH", service, 81, "ephemeral", "false", "weight", "4", "enabled", "false");
+        awaitOnBothSides(service, 4, false, "first");
+        home.deregister(service, 81, "ephemeral", "false");
     }
 
     /** A second node that runs the link registers its own copies, which can be outdated. */
@@ -129,147 +160,49 @@ final class LinkEditsTest {
         awaitOnBothSides("outdated", 2, true, "first");
     }
 
-    /** The link forgets idle services. A change of its services has the same effect at once. */
     @Test
-    void aNewCopyInANewServiceLosesTheEditOfAnEarlierInstance(@TempDir Path folder)
-            throws Exception {
+    void theEditOfAnEarlierInstanceSkipsACopyAndWaitsForTheNextInstance() {
+        pair.here.register("moving", 81, "earlier");
+        pair.here.instance("PATCH", "moving", 81, "enabled", "false", "lasting", "true");
+        pair.here.deregister("moving", 81);
+        pair.there.register("moving", 81, "moved");
+        awaitOnBothSides("moving", 1, true, "moved");
+
+        pair.there.deregister("moving", 81);
+        pair.here.register("moving", 81, "back");
+        awaitValues(pair.here, "moving", "1.0 false");
+        pair.here.deregister("moving", 81);
+    }
+
+    /**
+     * Nacos 1 stores an edit in the instance itself. A registration at the address of a copy has
+     * the same effect on a Pharos that the link reaches over HTTP.
+     */
+    @Test
+    void aChangeOfTheOriginalKeepsAnEditOnTheOtherSide(@TempDir Path folder) throws Exception {
         try (LinkedPair own = new LinkedPair(folder)) {
-            own.link("--services", "known");
-            own.here.register("later", 81, "earlier");
-            own.here.instance("PATCH", "later", 81, "enabled", "false");
-            own.here.deregister("later", 81);
-            own.there.register("later", 81, "new");
+            own.here.register("orders", 81, "first");
+            own.link("--protocol", "http");
+            own.there.awaitPorts("orders", "81 from pharos");
 
-            own.pharosOk("link", "change", "old", "--services", "known,later");
+            send(
+                    LinkedPair.isOtherPharos() ? "POST" : "PUT",
+                    own.there,
+                    "orders",
+                    3,
+                    true,
+                    "first");
+            own.here.instance("PATCH", "orders", 81, "weight", "2", "enabled", "false");
+            awaitValues(own.there, "orders", "3.0 false");
+            own.here.awaitStatus("old: not in sync", "keeps the edit", "orders 127.0.0.1:81");
+            awaitValues(own.here, "orders", "2.0 false");
+            assertThat(own.pharosOk("link", "overwrite", "old", "--all"))
+                    .contains("orders 127.0.0.1:81");
 
-            await().until(
-                            () -> own.here.instances("later"),
-                            seen -> seen.stream().anyMatch(Site.Listed::enabled));
-        }
-    }
-
-    @Test
-    void anEditThatChangesNothingNeitherKeepsACopyOnlineNorMarksALaterInstance() {
-        for (String service : List.of("offline", "moved")) {
-            pair.here.register(service, 81, "first");
-            awaitOnBothSides(service, 1, true, "first");
-            edit(pair.there, service, 1, true, "first");
-        }
-        pair.here.instance("PATCH", "offline", 81, "enabled", "false");
-        pair.here.deregister("moved", 81);
-        pair.there.awaitPorts("moved");
-        pair.there.register("moved", 81, "first");
-
-        awaitOnBothSides("offline", 1, false, "first");
-        pair.here.awaitPorts("moved", "81 from old");
-    }
-
-    @Test
-    void aScriptForThePersistentOriginalCanEditItsCopy() {
-        pair.there.register("persistent", 81, "first", "ephemeral", "false");
-        awaitOnBothSides("persistent", 1, true, "first");
-        pair.here.instance(
-                "PUT", "persistent", 81, "ephemeral", "false", "weight", "2", "enabled", "true");
-        awaitOnBothSides("persistent", 2, true, "first");
-        pair.here.awaitPorts("persistent", "81 from old");
-    }
-
-    @Test
-    void anEditThatCouldNotArriveNeitherReachesALaterInstanceNorIsUndoneByARestart(
-            @TempDir Path folder) throws Exception {
-        try (LinkedPair own = new LinkedPair(folder)) {
-            own.there.register("orders", 81);
-            own.there.register("orders", 82);
-            own.link("--grace", "600");
-            own.here.awaitPorts("orders", "81 from old", "82 from old");
-            own.line.cut();
-            own.here.awaitStatus("unreachable");
-            own.here.instance("PATCH", "orders", 81, "weight", "0");
-            own.there.deregister("orders", 81);
-            own.line.repair();
-            own.here.awaitPorts("orders", "82 from old");
-            own.there.register("orders", 81);
-            await().untilAsserted(
-                            () ->
-                                    assertThat(own.here.instances("orders"))
-                                            .map(Site.Listed::weight)
-                                            .containsExactly(1.0, 1.0));
-
-            own.line.cut();
-            own.here.awaitStatus("unreachable");
-            own.here.instance("PATCH", "orders", 82, "enabled", "false");
-            own.restartHere();
-            own.line.repair();
-            awaitValues(own.there, "orders", "1.0 true", "1.0 false");
+            own.here.instance("PATCH", "orders", 81, "weight", "3");
             own.here.awaitStatus("old: in sync");
-        }
-    }
-
-    @Test
-    void aStartingLinkForwardsTheEditsOfOldCopiesButNotOfEarlierInstances(@TempDir Path folder)
-            throws Exception {
-        assumeTrue(LinkedPair.isOtherPharos(), "the persistent instances would stay on the server");
-        try (LinkedPair own = new LinkedPair(folder)) {
-            own.here.register("billing", 83, "", "ephemeral", "false");
-            own.here.register("billing", 84, "", "ephemeral", "false");
-            own.here.register("late", 81);
-            own.here.register("unlisted", 81, "", "ephemeral", "false");
-            own.link();
-            own.there.awaitPorts("late", "81 from pharos");
-            own.there.awaitPorts("billing", "83 from pharos", "84 from pharos");
-            own.there.awaitPorts("unlisted", "81 from pharos");
-            // After a cut, the other side would drop the copies before all of them are edited.
-            own.line.fallSilent();
-            own.there.instance("PUT", "late", 81, "enabled", "false");
-            own.there.instance("PUT", "billing", 83, "enabled", "false");
-            own.there.instance("PUT", "billing", 84, "enabled", "false");
-            own.there.instance("PUT", "billing", 84, "enabled", "true", "weight", "7");
-            own.there.deregister("billing", 84);
-            own.line.cut();
-            own.there.awaitPorts("unlisted");
-            own.there.instance("PUT", "unlisted", 81, "enabled", "false");
-            own.here.register("leaves", 81);
-            own.here.instance("PATCH", "leaves", 81, "weight", "5");
-            // Release 0.5.0 has stored the edit of a copy in this form.
-            own.here.register("upgraded", 81);
-            own.here.instance("PATCH", "upgraded", 81, "enabled", "false", "lasting", "true");
-            own.there.register("upgraded", 81);
-            own.there.register("comes", 81);
-            own.there.instance("PATCH", "comes", 81, "enabled", "false");
-            own.there.deregister("comes", 81);
-
-            own.restartHere();
-            own.here.awaitStatus("unreachable");
-            own.there.register("leaves", 81);
-            own.here.register("comes", 81);
-            own.line.repair();
-
-            await().untilAsserted(
-                            () -> {
-                                assertThat(own.here.instances("leaves"))
-                                        .map(Site.Listed::weight)
-                                        .containsExactly(1.0);
-                                assertThat(own.there.instances("comes"))
-                                        .map(Site.Listed::enabled)
-                                        .containsExactly(true);
-                            });
-            own.there.awaitPorts("late");
-            own.here.register("late", 81);
-            for (Site site : List.of(own.here, own.there)) {
-                awaitValues(site, "billing", "1.0 false", "7.0 true");
-                awaitValues(site, "late", "1.0 false");
-            }
-            awaitValues(own.here, "upgraded", "1.0 false");
-            awaitValues(own.there, "upgraded", "1.0 true");
-            awaitValues(own.there, "unlisted", "1.0 false");
-            awaitValues(own.here, "unlisted", "1.0 true");
-
-            // After the same edit of the original, the copy follows the original again.
-            own.here.instance("PATCH", "unlisted", 81, "ephemeral", "false", "enabled", "false");
-            own.here.instance("PATCH", "unlisted", 81, "ephemeral", "false", "weight", "3");
-            awaitValues(own.there, "unlisted", "3.0 false");
-            own.here.instance("PATCH", "unlisted", 81, "ephemeral", "false", "enabled", "true");
-            awaitValues(own.there, "unlisted", "3.0 true");
+            own.here.instance("PATCH", "orders", 81, "weight", "4", "enabled", "true");
+            awaitValues(own.there, "orders", "4.0 true");
         }
     }
 
@@ -295,6 +228,8 @@ final class LinkEditsTest {
                 JsonWriter.string(json -> outdated.forEach(json::text)));
 
         pair.here.awaitStatus("cut-off 127.0.0.1:81");
+        awaitValues(pair.here, "cut-off", "2.0 true");
+        pair.there.deregister("cut-off", 81);
         awaitOnBothSides("cut-off", 2, true, "first");
     }
 

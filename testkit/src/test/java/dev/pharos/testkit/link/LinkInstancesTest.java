@@ -181,8 +181,8 @@ final class LinkInstancesTest {
     }
 
     @Test
-    void exportsAnOriginalAtTheAddressOfACopyThatAScriptHasChanged() {
-        there.register("orders", 81);
+    void exportsAnOriginalWhoseEditHasTheMarksOfACopy() {
+        here.register("orders", 81);
         pair.link();
         here.instance(
                 "PUT",
@@ -192,8 +192,9 @@ final class LinkInstancesTest {
                 "2",
                 "metadata",
                 "sourceClusterId=old,pharos.link=0");
-        there.deregister("orders", 81);
-        here.register("orders", 81);
+        here.register("orders", 82);
+        there.awaitPorts("orders", "81 from pharos", "82 from pharos");
+        here.deregister("orders", 82);
         here.awaitPorts("orders", "81");
         there.awaitPorts("orders", "81 from pharos");
     }

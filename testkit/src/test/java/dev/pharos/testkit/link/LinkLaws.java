@@ -102,8 +102,8 @@ final class LinkLaws {
         add(all, 24, instances::changeApplication);
         add(all, 4, instances::moveApplication, instances::changePersistent);
         add(all, 3, instances::editOriginal, () -> instances.editCopy(_ -> true, () -> {}));
-        add(all, 2, instances::editInAHurry, instances::deleteCopy, instances::changeSettings);
-        add(all, 1, instances::editMetadataOfCopy, move::editCopyDuringCut);
+        add(all, 2, instances::deleteCopy, instances::changeSettings);
+        add(all, 1, move::editCopyDuringCut);
         add(all, 12, configs::changeContent);
         add(all, 5, configs::changeGray);
         add(all, 2, () -> configs.changeDetails(move.anySide()));

@@ -129,9 +129,6 @@ final class Move implements AutoCloseable {
 
     /** Restarts a server. Its clients then register again. */
     void restart(Visitor side) throws IOException, SettingException {
-        if (side.equals(here) && instances.hasUndecidedEdit()) {
-            calm(); // A link that has not seen an edit may keep it, and only name the difference.
-        }
         if (writesSingly) {
             cut();
         }

@@ -1,10 +1,7 @@
 package dev.pharos.core.naming;
 
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The metadata that marks an instance as a copy of an instance on another server.
@@ -19,27 +16,10 @@ public record CopyMark(String link, String origin) {
     public static final String ORIGIN_KEY = "sourceClusterId";
     public static final String LINK_KEY = "pharos.link";
 
-    /** Holds the weight and the enabled state that a link has given a copy on the other side. */
+    /** Describes the values that a link has given a copy on the other side. */
     public static final String VALUES_KEY = "pharos.link.values";
 
     private static final String NACOS_SYNC_KEY = "sync.instance.tag";
-
-    private static final Pattern VALUES = Pattern.compile("(\\d+\\.\\d+(?:E-?\\d+)?)/(on|off)");
-
-    /** Returns the weight and the enabled state in the format of {@link #VALUES_KEY}. */
-    public static String valuesOf(Instance instance) {
-        return instance.weight() + (instance.enabled() ? "/on" : "/off");
-    }
-
-    /** Applies a result of {@link #valuesOf} to a copy. Returns empty for any other text. */
-    public static Optional<Instance> withValues(Instance copy, String values) {
-        Matcher parts = VALUES.matcher(values);
-        return parts.matches()
-                ? Optional.of(
-                        copy.withWeight(Double.parseDouble(parts.group(1)))
-                                .withEnabled(parts.group(2).equals("on")))
-                : Optional.empty();
-    }
 
     /** Returns whether a link or nacos-sync has made this instance. */
     public static boolean isCopy(Instance instance) {
@@ -53,6 +33,11 @@ public record CopyMark(String link, String origin) {
      */
     public static String linkOf(Instance instance) {
         return instance.metadata().getOrDefault(LINK_KEY, "");
+    }
+
+    /** Returns whether a link has made this instance. Such a copy cannot be edited. */
+    public static boolean isOfLink(Instance instance) {
+        return !linkOf(instance).isEmpty();
     }
 
     /** Returns whether the link of this mark has made the instance. */
@@ -84,6 +69,7 @@ public record CopyMark(String link, String origin) {
         Map<String, String> others = new TreeMap<>(metadata);
         others.remove(ORIGIN_KEY);
         others.remove(LINK_KEY);
+        others.remove(VALUES_KEY);
         return others;
     }
 }

@@ -67,7 +67,11 @@ public record InstanceOverride(
         this(enabled, weight, metadata, false);
     }
 
+    /** Returns the instance as clients get it. A link's copy follows only its original. */
     public Instance applyTo(Instance registered) {
+        if (CopyMark.isOfLink(registered)) {
+            return registered;
+        }
         Instance changed = registered;
         if (enabled.isPresent() && enabled.get() != registered.enabled()) {
             changed = changed.withEnabled(enabled.get());
@@ -78,9 +82,6 @@ public record InstanceOverride(
         if (!metadata.isEmpty()) {
             NavigableMap<String, String> merged = new TreeMap<>(registered.metadata());
             merged.putAll(CopyMark.withoutLinkMark(metadata));
-            if (!merged.containsKey(CopyMark.LINK_KEY)) {
-                merged.remove(CopyMark.VALUES_KEY);
-            }
             changed = changed.withMetadata(merged);
         }
         return changed;

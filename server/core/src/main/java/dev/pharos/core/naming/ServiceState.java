@@ -178,7 +178,9 @@ final class ServiceState {
         idleSinceMillis.keySet().retainAll(overrides.keySet());
         if (!overrides.isEmpty()) {
             overrides.keySet().forEach(at -> idleSinceMillis.putIfAbsent(at, nowMillis));
-            instances().forEach(instance -> idleSinceMillis.remove(instance.address()));
+            instances().stream()
+                    .filter(instance -> !CopyMark.isOfLink(instance))
+                    .forEach(instance -> idleSinceMillis.remove(instance.address()));
         }
     }
 

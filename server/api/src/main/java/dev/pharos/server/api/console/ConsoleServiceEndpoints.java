@@ -12,6 +12,7 @@ import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.core.naming.InstanceFilter;
@@ -296,8 +297,8 @@ public record ConsoleServiceEndpoints(
                                         one.getKey(),
                                         StageFailures.await(one.getValue()),
                                         Optional.ofNullable(contacts.get(one.getKey().address())),
-                                        Optional.ofNullable(
-                                                overrides.get(one.getKey().address())))));
+                                        Optional.ofNullable(overrides.get(one.getKey().address()))
+                                                .filter(_ -> !CopyMark.isOfLink(one.getKey())))));
     }
 
     private static List<Instance> select(Request request, List<Instance> all) {

@@ -169,7 +169,7 @@ public record InstanceWriteEndpoints(
 
     private CompletionStage<?> adjust(Request request, boolean isLasting) {
         AdjustOverride sent = request.get(ADJUSTMENT);
-        // Nacos 2 has no upper limit in API v1. A link relies on that to edit a gRPC instance.
+        // Nacos 2 has no upper limit in API v1.
         Optional<Double> weight =
                 request.api() == NAMING_V1
                         ? sent.weight()

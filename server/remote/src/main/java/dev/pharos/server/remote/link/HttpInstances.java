@@ -59,36 +59,27 @@ record HttpInstances(RemoteCatalog catalog, Pace pace) implements InstanceApi {
 
     private void send(ServiceName service, Instance instance) throws IOException {
         pace.await();
-        Map<String, String> query = properties(service, instance, Optional.of(instance.metadata()));
+        Map<String, String> query = properties(service, instance);
         query.put("healthy", Boolean.toString(instance.healthy()));
         // Nacos 1.4 does not read these parameters from a form.
         catalog.http().send("POST", path(), query).require();
     }
 
-    /**
-     * Sets the weight and the enabled state of an instance.
-     *
-     * @param metadata the new metadata, or empty to leave it as it is
-     */
-    void change(ServiceName service, Instance instance, Optional<Map<String, String>> metadata)
-            throws IOException {
+    /** Sets the weight, the enabled state and the metadata of an instance. */
+    void change(ServiceName service, Instance instance) throws IOException {
         pace.await();
         Product product = catalog.product();
-        // r-nacos has no partial update, so it always gets the metadata.
-        boolean isWhole = product.kind() == Product.Kind.R_NACOS;
-        var sent = isWhole ? metadata.or(() -> Optional.of(instance.metadata())) : metadata;
-        String method = isWhole || product.isV3() ? "PUT" : "PATCH";
+        // r-nacos has no partial update.
+        String method = product.kind() == Product.Kind.R_NACOS || product.isV3() ? "PUT" : "PATCH";
         String path = product.path("/ns/instance", "/ns/instance/partial");
-        catalog.http().send(method, path, properties(service, instance, sent)).require();
+        catalog.http().send(method, path, properties(service, instance)).require();
     }
 
-    private Map<String, String> properties(
-            ServiceName service, Instance instance, Optional<Map<String, String>> metadata) {
+    private Map<String, String> properties(ServiceName service, Instance instance) {
         Map<String, String> query = address(service, instance);
         query.put("weight", Double.toString(instance.weight()));
         query.put("enabled", Boolean.toString(instance.enabled()));
-        metadata.ifPresent(
-                all -> query.put("metadata", JsonWriter.string(json -> all.forEach(json::text))));
+        query.put("metadata", JsonWriter.string(json -> instance.metadata().forEach(json::text)));
         return query;
     }
 

@@ -276,7 +276,7 @@ public final class RemoteConfigs implements ConfigSide {
     }
 
     @Override
-    public void startGray(ConfigKey key, Gray gray) throws IOException {
+    public void startGray(ConfigKey key, Gray gray, String expectedMd5) throws IOException {
         if (product.pharosId().isEmpty()
                 && gray.addresses().stream().anyMatch(one -> one.endsWith("%"))) {
             throw new RefusedException(new Phrase("Nacos has no gray release by percentage"));

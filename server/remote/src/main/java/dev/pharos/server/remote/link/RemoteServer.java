@@ -317,24 +317,11 @@ final class RemoteServer implements OtherSide {
     }
 
     @Override
-    public void edit(ServiceName service, Instance instance) throws IOException {
-        http.change(service, instance, Optional.empty());
-    }
-
-    @Override
-    public void restore(ServiceName service, Instance instance) throws IOException {
+    public void edit(ServiceName service, Instance values, Map<String, String> registered)
+            throws IOException {
         http.change(
                 service,
-                instance,
-                Optional.of(
-                        product.hasOverrides()
-                                ? WrittenValues.entryOf(instance)
-                                : instance.metadata()));
-    }
-
-    @Override
-    public boolean hasOverrides() {
-        return product.hasOverrides();
+                product.hasOverrides() ? WrittenValues.asOverride(values, registered) : values);
     }
 
     @Override

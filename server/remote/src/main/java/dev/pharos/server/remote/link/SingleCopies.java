@@ -9,6 +9,7 @@ import dev.pharos.server.service.link.instances.Refusals;
 import dev.pharos.server.service.link.side.CopyRules;
 import dev.pharos.server.service.link.side.RefusedException;
 import dev.pharos.server.service.link.side.StoredService;
+import dev.pharos.server.service.link.side.WrittenValues;
 import dev.pharos.server.spi.NodeRuntime;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,7 +27,8 @@ import java.util.stream.Collectors;
  *
  * <p>Such a registration replaces any instance at the same address, and a deregistration can remove
  * any instance there. So this class reads the service before it writes, to be sure that it touches
- * only its own copies.
+ * only its own copies. Nacos 1 and r-nacos store an edit in the instance itself, so each
+ * registration repeats the edited values.
  */
 final class SingleCopies {
     private static final long HEARTBEAT_MILLIS_MAX = 5_000;
@@ -65,9 +67,14 @@ final class SingleCopies {
      * Returns all instances of the service. All copies of this session have the mark in the result.
      */
     synchronized List<Instance> read() throws IOException {
-        return catalog.instances(service).stream()
-                .map(one -> unmarked.contains(one.address()) ? mark.addTo(one) : one)
-                .toList();
+        return catalog.instances(service).stream().map(this::marked).toList();
+    }
+
+    private Instance marked(Instance listed) {
+        Instance copy = written.get(listed.address());
+        return copy != null && unmarked.contains(listed.address()) && !mark.isOn(listed)
+                ? WrittenValues.withEntryOf(mark.addTo(listed), copy)
+                : listed;
     }
 
     /** See {@link OtherSide#writeCopies}. */
@@ -133,9 +140,13 @@ final class SingleCopies {
                                 ? !copy.ephemeral() && StoredService.isSame(old.get(), copy)
                                 : before.equals(copy));
         if (!isCurrent) {
-            api.register(service, copy, old);
+            api.register(service, keepingEdits(copy, old), old);
         }
         written.put(copy.address(), copy);
+    }
+
+    private static Instance keepingEdits(Instance copy, Optional<Instance> old) {
+        return old.map(listed -> WrittenValues.keepingEdits(copy, listed)).orElse(copy);
     }
 
     boolean isHeartbeatDue() {
@@ -153,10 +164,11 @@ final class SingleCopies {
         }
         List<Instance> current = expiring.isEmpty() ? List.of() : read();
         for (Instance copy : expiring) {
-            if (current.stream()
-                    .filter(one -> one.address().equals(copy.address()))
-                    .noneMatch(one -> CopyRules.keepsAddress(one, copy, mark))) {
-                api.register(service, copy, Optional.empty());
+            List<Instance> atAddress =
+                    current.stream().filter(one -> one.address().equals(copy.address())).toList();
+            if (atAddress.stream().noneMatch(one -> CopyRules.keepsAddress(one, copy, mark))) {
+                Optional<Instance> old = atAddress.stream().filter(this::owns).findFirst();
+                api.register(service, keepingEdits(copy, old), Optional.empty());
             }
         }
     }

@@ -93,13 +93,13 @@ final class LinkRunner {
     private int failedPolls;
     private Set<Namespace> undefined = Set.of();
 
-    LinkRunner(ThisSide here, Link link, BooleanSupplier leads, BooleanSupplier hasRival) {
+    LinkRunner(ThisSide here, Link link, BooleanSupplier leads) {
         this.here = here;
         this.runtime = here.runtime();
 
         this.link = link;
         this.leads = leads;
-        this.instances = new InstanceSync(here, this::link, leads, hasRival);
+        this.instances = new InstanceSync(here, this::link, leads);
         this.configs = new ConfigSync(here, instances::namespacesWithCopies);
     }
 
@@ -168,7 +168,6 @@ final class LinkRunner {
             isCaughtUp = false;
             instances.disconnected();
         } else if (!isCaughtUp && instances.isCaughtUp()) {
-            instances.caughtUp();
             isCaughtUp = true;
         }
         failedSessions.forEach(

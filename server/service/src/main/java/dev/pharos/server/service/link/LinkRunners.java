@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,9 +54,6 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     private static final long ADOPTION_MILLIS = 3_000;
     private static final int LASTING_CHECKS = 3;
 
-    /** After a node reconnects, the other side may list its outdated copies for this long. */
-    private static final long RIVAL_MILLIS = 60_000;
-
     private final ThisSide here;
     private final ClusterView view;
     private final Findings findings;
@@ -66,7 +64,6 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     private long leaderlessTicks;
     private long followingSinceMillis;
     private volatile boolean leads;
-    private volatile long rivalUntilMillis = Long.MIN_VALUE;
 
     public LinkRunners(ThisSide here, ClusterView view, Findings findings) {
         this.here = here;
@@ -141,9 +138,6 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
         }
         ClusterView.Cluster cluster = view.now();
         leads = cluster.isLeading();
-        if (cluster.nodes().stream().anyMatch(node -> node.liveness() != PeerLiveness.UP)) {
-            rivalUntilMillis = here.runtime().steadyMillis() + RIVAL_MILLIS;
-        }
         leaderlessTicks = leads || cluster.leader().isPresent() ? 0 : leaderlessTicks + ticks;
         if (leads || cluster.leader().isEmpty()) {
             followingSinceMillis = here.runtime().steadyMillis();
@@ -187,12 +181,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     }
 
     private void run(Link link) {
-        LinkRunner runner =
-                new LinkRunner(
-                        here,
-                        link,
-                        () -> leads,
-                        () -> here.runtime().steadyMillis() < rivalUntilMillis);
+        LinkRunner runner = new LinkRunner(here, link, () -> leads);
         runners.put(link.name(), runner);
         runner.start();
     }
@@ -252,7 +241,13 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
 
     @Override
     public CompletionStage<List<String>> overwrite(String link, List<String> configs) {
-        return withRunner(link, runner -> runner.configs().approve(configs));
+        return withRunner(
+                link,
+                runner ->
+                        Stream.concat(
+                                        runner.configs().approve(configs).stream(),
+                                        runner.instances().approve(configs).stream())
+                                .toList());
     }
 
     private <T> CompletionStage<T> withRunner(String link, Function<LinkRunner, T> action) {

@@ -9,17 +9,14 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.CloseDetails;
 import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.CopyMark;
-import dev.pharos.core.naming.CopyOverrides;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Disconnect;
 import dev.pharos.core.naming.EphemeralCommand.Register;
 import dev.pharos.core.naming.EphemeralCommand.Renew;
 import dev.pharos.core.naming.HeartbeatPolicy;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
-import dev.pharos.core.naming.PersistentCommand.OverrideInstances;
 import dev.pharos.core.naming.PersistentCommand.Persist;
 import dev.pharos.core.naming.PersistentCommand.Unpersist;
 import dev.pharos.core.naming.PublishedService;
@@ -161,13 +158,13 @@ public final class InstanceService {
         }
         Optional<Instance> current =
                 findCurrent(service, instance)
-                        // A link's copy of a persistent instance is ephemeral, but stands for that
-                        // instance.
+                        // A link's copy of a persistent instance is ephemeral. The update must be
+                        // refused, and must not register a new instance.
                         .filter(
                                 one ->
                                         instance.ephemeral()
                                                 || !one.ephemeral()
-                                                || !CopyMark.linkOf(one).isEmpty());
+                                                || CopyMark.isOfLink(one));
         if (current.isPresent() && !setsEnabled) {
             renew(caller, service, current.get());
             if (changesNothing(instance, current.get())) {
@@ -262,32 +259,9 @@ public final class InstanceService {
         return appendOverride(caller, command);
     }
 
-    /** Stores an override, with the note of {@link CopyOverrides} if the instance is a copy. */
     private CompletionStage<Void> appendOverride(Caller caller, AdjustOverride command) {
-        Instance listed =
-                stateMachine
-                        .view(command.service())
-                        .flatMap(view -> view.find(command.target()))
-                        .orElse(null);
-        if (listed == null
-                || (CopyMark.linkOf(listed).isEmpty() && command.metadata().isPresent())) {
-            return writer.append(caller, command);
-        }
-        return stateMachine
-                .overrides(command.service())
-                .thenApply(all -> all.getOrDefault(command.target(), InstanceOverride.NONE))
-                .thenCompose(
-                        before ->
-                                writer.append(
-                                        caller, CopyOverrides.noted(command, listed, before)));
-    }
-
-    /** Removes everything that an operator has set for an address. */
-    public CompletionStage<Void> removeOverride(
-            Caller caller, ServiceName service, Instance.Address address) {
-        writer.requireWrite(caller, service);
-        return writer.append(
-                caller, new OverrideInstances(service, List.of(address), InstanceOverride.NONE));
+        writer.requireOriginals(command.service(), List.of(command.target()));
+        return writer.append(caller, command);
     }
 
     /**

@@ -5,10 +5,12 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Disconnect;
 import dev.pharos.core.naming.EphemeralCommand.Register;
+import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.PersistentCommand.Persist;
 import dev.pharos.server.service.AccessControl;
@@ -23,6 +25,7 @@ import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.naming.EphemeralCommandLog;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.PendingRequests;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -51,6 +54,7 @@ public final class NamingWriter {
     private final ReplacedMemory replaced;
     private final ClientMemoryShares shares;
     private final PendingRequests requests;
+    private final NamingStateMachine stateMachine;
     private volatile BiConsumer<Caller, ServiceName> guard = (_, _) -> {};
 
     /**
@@ -90,7 +94,7 @@ public final class NamingWriter {
             AccessControl access) {
         this.commands = new CommandWriter(durable, access, new DecisionLog("naming"));
         this.ephemeral = ephemeral;
-
+        this.stateMachine = stateMachine;
         this.requests = stateMachine.requests();
         this.gauge =
                 memory.addGauge(
@@ -125,6 +129,26 @@ public final class NamingWriter {
     void requireWrite(Caller caller, ServiceName service) {
         access().requireWrite(caller, service);
         guard.accept(caller, service);
+    }
+
+    /** Refuses an edit if one of its targets is a link's copy, and names the original. */
+    void requireOriginals(ServiceName service, List<Instance.Address> targets) {
+        for (Instance.Address target : targets) {
+            Instance listed =
+                    stateMachine.view(service).flatMap(view -> view.find(target)).orElse(null);
+            if (listed != null && CopyMark.isOfLink(listed)) {
+                throw FaultException.failedPrecondition(
+                        Fault.Topic.INSTANCE,
+                        target.ip() + ":" + target.port(),
+                        new Phrase(
+                                        "it is a link's copy, so it cannot be edited here. Edit"
+                                                + " the original in the service {service} at {origin}")
+                                .with("service", service)
+                                .with(
+                                        "origin",
+                                        listed.metadata().getOrDefault(CopyMark.ORIGIN_KEY, "")));
+            }
+        }
     }
 
     /**

@@ -115,6 +115,7 @@ public record ServiceCatalogService(
             List<Instance.Address> targets,
             NavigableMap<String, String> metadata) {
         writer.requireWrite(caller, service);
+        writer.requireOriginals(service, targets);
         for (Instance one : stateMachine.instances(service)) {
             if (targets.contains(one.address())) {
                 FaultException.throwIfPresent(validator.addedMetadata(one, metadata));
@@ -126,6 +127,7 @@ public record ServiceCatalogService(
     public CompletionStage<Void> dropMetadata(
             Caller caller, ServiceName service, List<Instance.Address> targets, List<String> keys) {
         writer.requireWrite(caller, service);
+        writer.requireOriginals(service, targets);
         return appendIfExists(caller, new DropMetadata(service, targets, keys));
     }
 

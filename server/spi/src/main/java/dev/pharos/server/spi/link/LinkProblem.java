@@ -101,14 +101,14 @@ public record LinkProblem(
         COPY_FAILED(new Phrase("the link could not copy it, and tries again: {detail}")),
         CALLS_DIFFER(
                 new Phrase(
-                        "{detail}. The instance may be registered on both sides, its copy may have"
-                                + " an"
-                                + " earlier edit, or the sides may have different health checks or"
-                                + " protection thresholds")),
+                        "{detail}. The instance may be registered on both sides, or the sides may"
+                                + " have different health checks or protection thresholds")),
         EDIT_REFUSED(
                 new Phrase(
-                        "somebody has edited this copy, but the link cannot change the original:"
-                                + " {detail}")),
+                        "somebody has edited this copy on the other side. The link keeps the edit,"
+                                + " and does not change the original. Make the same change to the"
+                                + " original in this cluster, or run pharos link overwrite to"
+                                + " discard the edit")),
         EDIT_UNDONE(
                 new Phrase(
                         "somebody has changed or deleted this copy, or an earlier instance at its"
@@ -187,6 +187,7 @@ public record LinkProblem(
                             REMOVED_HERE,
                             REMOVED_THERE,
                             MANY_REMOVED,
+                            EDIT_REFUSED,
                             DETAILS_DIFFER)
                     .contains(this);
         }

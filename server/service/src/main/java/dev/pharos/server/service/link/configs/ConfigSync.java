@@ -39,6 +39,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies configurations and namespaces across a link. Only one thread at a time may call {@link
@@ -47,6 +49,7 @@ import java.util.stream.Gatherers;
 public final class ConfigSync {
     private static final int WRITES_PER_SECOND = 200;
     private static final int RECORDED_MAX = 500;
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigSync.class);
 
     /**
      * The result of one comparison of both sides.
@@ -484,7 +487,20 @@ public final class ConfigSync {
             }
         } else {
             target.publish(key, wanted.get(), step.targetMd5());
+            current.ifPresent(before -> logReplacedDetails(key, before, wanted.get()));
         }
         return true;
+    }
+
+    /** The link records only contents, so it cannot tell which side has changed these fields. */
+    private static void logReplacedDetails(ConfigKey key, Version before, Version now) {
+        Map<String, String> replaced = before.details();
+        now.details().forEach(replaced::remove);
+        if (!replaced.isEmpty()) {
+            LOG.warn(
+                    "the link has replaced details of a configuration with the details of its source: config={} before={}",
+                    key,
+                    replaced);
+        }
     }
 }

@@ -55,12 +55,15 @@ final class GrayItems {
     static boolean write(ConfigPlan.Step step, ConfigSide source, ConfigSide target)
             throws IOException {
         Optional<Gray> wanted = read(source, step.key());
-        if (!md5(wanted).equals(step.sourceMd5())
-                || !md5(read(target, step.key())).equals(step.targetMd5())) {
+        Optional<Gray> current = read(target, step.key());
+        if (!md5(wanted).equals(step.sourceMd5()) || !md5(current).equals(step.targetMd5())) {
             return false;
         }
         if (wanted.isPresent()) {
-            target.startGray(configOf(step.key()), wanted.get());
+            target.startGray(
+                    configOf(step.key()),
+                    wanted.get(),
+                    current.map(one -> one.content().md5()).orElse(""));
         } else {
             target.stopGray(configOf(step.key()));
         }

@@ -149,8 +149,8 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
     }
 
     @Override
-    public void startGray(ConfigKey key, Gray gray) throws RefusedException {
-        write(ConfigEdit.Replace.gray(key, gray.content(), gray.rule(), Optional.empty()));
+    public void startGray(ConfigKey key, Gray gray, String expectedMd5) throws RefusedException {
+        write(ConfigEdit.Replace.gray(key, gray.content(), gray.rule(), expected(expectedMd5)));
     }
 
     @Override

@@ -19,7 +19,6 @@ import dev.pharos.server.spi.link.LinkStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -54,9 +53,6 @@ public final class InstanceSync {
      */
     private static final int CHECK_TICKS = 5;
 
-    /** The time that applications get to register again after the link has started. */
-    private static final long RETURN_MILLIS = 60_000;
-
     /**
      * The numbers for the status of the link.
      *
@@ -75,7 +71,6 @@ public final class InstanceSync {
     private final NodeRuntime runtime;
     private final Supplier<Link> link;
     private final BooleanSupplier leads;
-    private final BooleanSupplier hasRival;
     private final LocalCopies localCopies;
     private final MassLossDetector losses = new MassLossDetector();
     private final Map<ServiceName, LinkedService> services = new ConcurrentHashMap<>();
@@ -84,28 +79,13 @@ public final class InstanceSync {
     private Iterator<LinkedService> nextChecks = Collections.emptyIterator();
     private volatile @Nullable LinkSession session;
     private volatile boolean isClosed;
-
-    /**
-     * Whether this run has seen all services once. Services that appear later have only new copies.
-     */
-    private volatile boolean hasCaughtUp;
-
-    private final boolean hasRunBefore;
-    private volatile long startEndMillis = Long.MAX_VALUE;
     private long ticks;
 
-    public InstanceSync(
-            ThisSide here, Supplier<Link> link, BooleanSupplier leads, BooleanSupplier hasRival) {
+    public InstanceSync(ThisSide here, Supplier<Link> link, BooleanSupplier leads) {
         this.here = here;
         this.runtime = here.runtime();
         this.link = link;
         this.leads = leads;
-        this.hasRival = hasRival;
-        this.hasRunBefore =
-                here.log()
-                        .find(link.get().name())
-                        .filter(one -> one.takeOverTerm() > 0)
-                        .isPresent();
         this.localCopies = new LocalCopies(here, link.get());
 
         this.imports =
@@ -126,45 +106,6 @@ public final class InstanceSync {
         here.services()
                 .filter(name -> !localCopies.listed(name).isEmpty())
                 .forEach(name -> imports.add(service(name).name));
-        Link now = link.get();
-        if (hasRunBefore) {
-            // The earlier run has copied these instances. Its copies may have ended with its
-            // connection.
-            here.services()
-                    .filter(now.scope()::includes)
-                    .forEach(
-                            name ->
-                                    service(name)
-                                            .editsThere
-                                            .inherit(
-                                                    CopyRules.addresses(
-                                                            CopyRules.originals(
-                                                                    here.instancesOf(name)))));
-        }
-    }
-
-    /**
-     * Looks for edits of the copies in this cluster.
-     *
-     * @param isConfirmed whether the copies come from a current list of the other side
-     */
-    private void observeEdits(LinkedService service, boolean isConfirmed) throws IOException {
-        if (!isConfirmed && !service.hasObservedEdits) {
-            return;
-        }
-        Collection<Instance> written = service.importer.accepted();
-        List<Instance> edited = localCopies.withOverrides(service.name, written);
-        if (!service.hasObservedEdits && service.isFromStart) {
-            service.editsHere.inherit(localCopies.edited(service.name, hasRunBefore));
-        }
-        service.editsHere.observe(written, edited, runtime.steadyMillis());
-        service.hasObservedEdits = true;
-        if (isConfirmed) {
-            service.editsHere.keepCopiesOf(written);
-        }
-        if (leads.getAsBoolean()) {
-            service.editsHere.restore(copy -> localCopies.restore(service.name, copy));
-        }
     }
 
     private LinkedService service(ServiceName name) {
@@ -175,16 +116,11 @@ public final class InstanceSync {
         List<Instance> adopted =
                 localCopies.listed(name).stream().map(CopyMark::removeFrom).toList();
         losses.observe(name, !adopted.isEmpty(), runtime.steadyMillis());
-        var service =
-                new LinkedService(
-                        runtime,
-                        name,
-                        localCopies.writer(name),
-                        new RemoteList(adopted, runtime.steadyMillis()),
-                        !hasCaughtUp,
-                        () -> hasRunBefore && runtime.steadyMillis() < startEndMillis);
-        service.editsHere.inherit(CopyRules.addresses(adopted));
-        return service;
+        return new LinkedService(
+                runtime,
+                name,
+                localCopies.writer(name),
+                new RemoteList(adopted, runtime.steadyMillis()));
     }
 
     private void withService(ServiceName name, Consumer<LinkedService> action) {
@@ -199,9 +135,15 @@ public final class InstanceSync {
         session = opened;
     }
 
-    public void caughtUp() {
-        startEndMillis = Math.min(startEndMillis, runtime.steadyMillis() + RETURN_MILLIS);
-        hasCaughtUp = true;
+    /** See {@link CopyEdits#approve}. */
+    public List<String> approve(List<String> names) {
+        List<String> approved = new ArrayList<>();
+        for (LinkedService service : services.values()) {
+            if (approved.addAll(service.edits.approve(names))) {
+                exchanges.addUrgent(service.name);
+            }
+        }
+        return approved;
     }
 
     public void disconnected() {
@@ -270,9 +212,7 @@ public final class InstanceSync {
         boolean isSurveyed = now != null && now.survey != null;
         long nowMillis = runtime.steadyMillis();
         for (LinkedService service : services.values()) {
-            boolean hasEdits = service.editsHere.isDue(nowMillis);
             if (service.needsImport
-                    || hasEdits
                     || (service.imported.needsRetry() && service.failedImports.isDue(nowMillis))) {
                 imports.add(service.name);
             }
@@ -280,8 +220,7 @@ public final class InstanceSync {
                 service.needsRead.set(true);
             }
             if (isSurveyed
-                    && (hasEdits
-                            || service.needsRead.get()
+                    && (service.needsRead.get()
                             || !isCurrent(service.exportedBy)
                             || service.exported.needsRetry())) {
                 exchanges.add(service.name);
@@ -325,14 +264,7 @@ public final class InstanceSync {
         if (now == null || now.survey == null) {
             return;
         }
-        var exchange =
-                new ServiceExchange(
-                        here,
-                        link.get(),
-                        now,
-                        service,
-                        leads.getAsBoolean(),
-                        hasRival.getAsBoolean());
+        var exchange = new ServiceExchange(here, link.get(), now, service, leads.getAsBoolean());
         boolean isAnswered =
                 service.failedReads.isDue(runtime.steadyMillis()) && readAndExport(exchange);
         if (isAnswered && exchange.link().equals(link.get())) {
@@ -346,7 +278,7 @@ public final class InstanceSync {
     private boolean readAndExport(ServiceExchange exchange) {
         LinkedService service = exchange.service();
         try {
-            exchange.read().ifPresent(listed -> store(service, listed, exchange.session()));
+            exchange.readChanged().ifPresent(listed -> store(service, listed, exchange.session()));
             service.failedReads.reset();
         } catch (IOException | RuntimeException e) {
             unconfirm(service);
@@ -358,12 +290,7 @@ public final class InstanceSync {
     private boolean export(ServiceExchange exchange) {
         LinkedService service = exchange.service();
         try {
-            boolean wasAwaited = service.editsThere.awaitsOfflineCopy(runtime.steadyMillis());
             service.exported = exchange.export();
-            if (!wasAwaited && service.editsThere.awaitsOfflineCopy(runtime.steadyMillis())) {
-                service.needsRead.set(true);
-                exchanges.addUrgent(service.name);
-            }
             service.failedExports.reset();
             forgetIfUnused(exchange);
             return true;
@@ -389,9 +316,6 @@ public final class InstanceSync {
         long nowMillis = runtime.steadyMillis();
         boolean isFirst = !isCurrent(service.readBy);
         boolean hasChanged = service.remote.set(listed, nowMillis);
-        // Drops the edits of removed originals now, because this thread may forward them before
-        // the import queue runs.
-        service.editsHere.keepCopiesOf(source(service).originals());
         service.readBy = readBy;
         if (!isCurrent(readBy)) {
             unconfirm(service); // the session has ended in the meantime
@@ -433,7 +357,6 @@ public final class InstanceSync {
 
     private void importCopies(LinkedService service) {
         service.needsImport = false;
-        boolean isConfirmed = isCurrent(service.readBy);
         RemoteList.Source source = source(service);
         List<Instance> wanted =
                 CopyRules.imports(
@@ -443,7 +366,6 @@ public final class InstanceSync {
                         source.originals());
         try {
             var refused = service.importer.write(wanted);
-            observeEdits(service, isConfirmed);
             var written =
                     LinkedService.Written.of(service.name, wanted, refused, Kind.REFUSED_HERE);
             service.failedImports.reset();
@@ -483,12 +405,11 @@ public final class InstanceSync {
         for (LinkedService service : services.values()) {
             imported += service.imported.copies();
             problems.addAll(service.imported.problems());
-            problems.addAll(service.editsHere.problems());
             if (session != null) {
                 exported += service.exported.copies();
                 problems.addAll(service.exported.problems());
                 problems.addAll(service.differing);
-                problems.addAll(service.editsThere.problems());
+                problems.addAll(service.edits.problems());
             }
             if (service.imported.copies() > 0 && !service.remote.hasStoppedNormally()) {
                 LinkStatus.Stale kept = source(service).stale();

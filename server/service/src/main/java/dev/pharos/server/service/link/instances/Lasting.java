@@ -36,6 +36,11 @@ final class Lasting {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
+    /** Counts the duration of an address from now. */
+    synchronized void restart(Instance.Address address, long nowMillis) {
+        dueMillis.put(address, nowMillis + durationMillis);
+    }
+
     synchronized boolean includes(Instance.Address address) {
         return dueMillis.containsKey(address);
     }

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,9 +56,6 @@ final class LinkedService {
     final ServiceName name;
     final RemoteList remote;
 
-    /** Whether the link has found the service while it started. */
-    final boolean isFromStart;
-
     /** Writes the copies into this cluster. Only the import queue uses it. */
     final BatchWriter importer;
 
@@ -80,10 +76,8 @@ final class LinkedService {
 
     final Set<ConfigKey> exportedMetadata = new HashSet<>();
 
-    /** The edits of the copies in this cluster, and of the copies on the other side. */
-    final CopyEdits editsHere;
-
-    final CopyEdits editsThere;
+    /** The edits of the copies on the other side. */
+    final CopyEdits edits;
 
     /** The instances of the other side that have the link's mark, but no original. */
     final Lasting strays = new Lasting(LISTING_MILLIS);
@@ -112,24 +106,14 @@ final class LinkedService {
     /** The session that has written the copies of this service to the other side. */
     volatile @Nullable LinkSession exportedBy;
 
-    volatile boolean hasObservedEdits;
-    volatile boolean hasObservedEditsThere;
     volatile boolean needsImport = true;
     volatile Written imported = Written.NOTHING;
     volatile Written exported = Written.NOTHING;
 
     private long idleSinceMillis = Long.MAX_VALUE;
 
-    LinkedService(
-            NodeRuntime runtime,
-            ServiceName name,
-            BatchWriter importer,
-            RemoteList remote,
-            boolean isFromStart,
-            BooleanSupplier isResuming) {
-        this.isFromStart = isFromStart;
-        this.editsHere = CopyEdits.here(runtime, name, isResuming);
-        this.editsThere = CopyEdits.there(runtime, name, isResuming);
+    LinkedService(NodeRuntime runtime, ServiceName name, BatchWriter importer, RemoteList remote) {
+        this.edits = new CopyEdits(runtime, name);
         this.name = name;
         this.importer = importer;
         this.remote = remote;
@@ -154,8 +138,7 @@ final class LinkedService {
 
     /** Returns whether the link must read the other side's list again to decide its next step. */
     boolean awaitsRead(long nowMillis) {
-        return editsThere.isDue(nowMillis)
-                || editsThere.awaitsOfflineCopy(nowMillis)
+        return edits.isDue(nowMillis)
                 || Stream.of(strays, unmarked, differences).anyMatch(one -> one.isDue(nowMillis));
     }
 

@@ -7,23 +7,16 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.CopyMark;
-import dev.pharos.core.naming.CopyOverrides;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.server.service.link.side.CopyRules;
 import dev.pharos.server.service.link.side.RefusedException;
 import dev.pharos.server.service.link.side.ThisSide;
-import dev.pharos.server.service.link.side.WrittenValues;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.StageFailures;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Registers the copies from the other side in this cluster. To the cluster, the link looks like a
@@ -99,62 +92,6 @@ final class LocalCopies {
     /** Returns the link's copies of a service that this cluster lists now. */
     List<Instance> listed(ServiceName service) {
         return here.instancesOf(service).stream().filter(mark::isOn).toList();
-    }
-
-    /**
-     * Returns this node's copies with the overrides of operators applied. Skips unlisted copies.
-     * Blocks.
-     *
-     * <p>Ignores the values in the instance list. Another node may run the link at the same time,
-     * and its outdated copies would look like edits.
-     */
-    List<Instance> withOverrides(ServiceName service, Collection<Instance> written)
-            throws RefusedException {
-        Set<Instance.Address> listed = CopyRules.addresses(listed(service));
-        var edits = ThisSide.await(() -> here.naming().overrides(service));
-        return written.stream()
-                .filter(one -> listed.contains(one.address()))
-                .map(one -> apply(edits.getOrDefault(one.address(), InstanceOverride.NONE), one))
-                .map(one -> one.withEphemeral(true))
-                .toList();
-    }
-
-    /** Applies an override, and shows the values before the edit as {@link WrittenValues}. */
-    private static Instance apply(InstanceOverride override, Instance copy) {
-        if (override.metadata().isEmpty()) {
-            return override.applyTo(copy);
-        }
-        Instance edited = override.applyTo(copy);
-        Map<String, String> metadata = WrittenValues.otherMetadata(edited);
-        CopyOverrides.unedited(copy, override)
-                .ifPresent(one -> metadata.put(CopyMark.VALUES_KEY, CopyMark.valuesOf(one)));
-        return edited.withMetadata(metadata);
-    }
-
-    /**
-     * Returns the addresses at which an operator may have edited a copy of this link. Blocks.
-     *
-     * @param hasRunBefore whether the link had an earlier run. Release 0.5.0 notes no link in an
-     *     override, so each lasting override that disables an address then counts too.
-     */
-    Set<Instance.Address> edited(ServiceName service, boolean hasRunBefore)
-            throws RefusedException {
-        Predicate<InstanceOverride> isOfCopy =
-                one ->
-                        CopyOverrides.linkOf(one).isEmpty()
-                                ? hasRunBefore && one.disables() && !one.shortLived()
-                                : CopyOverrides.linkOf(one).equals(mark.link());
-        return ThisSide.await(() -> here.naming().overrides(service)).entrySet().stream()
-                .filter(one -> isOfCopy.test(one.getValue()))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
-    }
-
-    /** Removes what an operator has set for the address of a copy. Blocks. */
-    void restore(ServiceName service, Instance copy) throws RefusedException {
-        if (ThisSide.await(() -> here.naming().overrides(service)).containsKey(copy.address())) {
-            ThisSide.await(() -> here.instances().removeOverride(caller, service, copy.address()));
-        }
     }
 
     void close() {

@@ -1,11 +1,9 @@
 package dev.pharos.server.service.link.instances;
 
 import dev.pharos.core.link.Link;
-import dev.pharos.core.model.Phrase;
+import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceFilter;
-import dev.pharos.core.naming.InstanceOverride;
-import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.service.link.configs.DubboMetadata;
 import dev.pharos.server.service.link.configs.LocalConfigs;
@@ -15,11 +13,11 @@ import dev.pharos.server.service.link.side.OtherSide;
 import dev.pharos.server.service.link.side.RefusedException;
 import dev.pharos.server.service.link.side.Survey;
 import dev.pharos.server.service.link.side.ThisSide;
-import dev.pharos.server.service.link.side.WrittenValues;
 import dev.pharos.server.spi.link.LinkProblem.Kind;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -29,19 +27,14 @@ import java.util.Set;
  * An instance of this class serves one run, and its methods block.
  *
  * @param leads whether this node is the leader
- * @param hasRival whether a node that is cut off may be running the link too
  */
 record ServiceExchange(
-        ThisSide here,
-        Link link,
-        LinkSession session,
-        LinkedService service,
-        boolean leads,
-        boolean hasRival) {
+        ThisSide here, Link link, LinkSession session, LinkedService service, boolean leads)
+        implements CopyEdits.Side {
     /**
      * Returns the other side's instances, or empty if they have not changed since the last read.
      */
-    Optional<List<Instance>> read() throws IOException {
+    Optional<List<Instance>> readChanged() throws IOException {
         try {
             return readList();
         } catch (RefusedException e) {
@@ -111,13 +104,14 @@ record ServiceExchange(
                 && !Objects.equals(session.sharesDatabase, true);
     }
 
-    private CopyEdits.Rival rival() {
-        if (leads && !hasRival) {
-            return CopyEdits.Rival.NONE;
-        }
-        return leads && session.other.keepsMarks()
-                ? CopyEdits.Rival.HIDDEN_BY_OVERRIDES
-                : CopyEdits.Rival.POSSIBLE;
+    @Override
+    public List<Instance> read() throws IOException {
+        return session.other.instances(service.name);
+    }
+
+    @Override
+    public void edit(Instance values, Instance registered) throws IOException {
+        session.other.edit(service.name, values, registered.metadata());
     }
 
     /** Writes the copies of this cluster's instances to the other side. */
@@ -136,27 +130,15 @@ record ServiceExchange(
         List<Instance> marked = listed.stream().filter(link.exportMark()::isOn).toList();
         var refused =
                 session.other.writeCopies(
-                        service.name,
-                        service.editsThere.withProbes(wanted),
+                        service.name, wanted, listed, findLeftovers(wanted, marked), leads);
+        List<Instance> outdated =
+                service.edits.observe(
+                        wanted.stream().filter(one -> !refused.containsKey(one.address())).toList(),
                         listed,
-                        findLeftovers(wanted, marked),
-                        leads);
-        if (!service.hasObservedEditsThere) {
-            service.editsThere.inherit(CopyRules.addresses(marked));
-            service.hasObservedEditsThere = true;
-        }
-        service.editsThere.setNeedsProbes(session.other.hasOverrides());
-        service.editsThere.setRival(rival());
-        service.editsThere.observe(
-                wanted.stream().filter(one -> !refused.containsKey(one.address())).toList(),
-                marked,
-                service.readMillis);
-        service.editsThere.keepCopiesOf(wanted);
-        // A change of an instance needs a leader. Without a leader, the edits wait.
+                        service.readMillis);
+        // A node that is cut off may have outdated originals.
         if (leads) {
-            service.editsThere.forward(this::editOriginalHere);
-            service.editsThere.restore(copy -> session.other.restore(service.name, copy));
-            service.editsHere.forward(this::editOriginalThere);
+            service.edits.repair(outdated, this);
         }
         compareCalls(listed, refused.keySet());
         return LinkedService.Written.of(service.name, wanted, refused, Kind.REFUSED_THERE);
@@ -164,8 +146,8 @@ record ServiceExchange(
 
     /**
      * Returns the leftover copies on the other side. A real instance can inherit the mark of the
-     * link from an override. So this method clears the override first. An instance that still has
-     * the mark is a copy.
+     * link from an override. So this method first removes the mark from the override. An instance
+     * that still has the mark is a copy.
      */
     private Set<Instance.Address> findLeftovers(List<Instance> wanted, List<Instance> marked)
             throws IOException {
@@ -180,8 +162,7 @@ record ServiceExchange(
         for (Instance stray : marked) {
             if (lasting.contains(stray.address()) && !service.unmarked.includes(stray.address())) {
                 try {
-                    session.other.restore(
-                            service.name, stray.withMetadata(WrittenValues.otherMetadata(stray)));
+                    session.other.edit(service.name, CopyMark.removeFrom(stray), Map.of());
                 } catch (RefusedException _) {
                     // The instance has gone in the meantime, or the link may not write. Try again
                     // later.
@@ -190,33 +171,6 @@ record ServiceExchange(
             }
         }
         return service.unmarked.observe(lasting, nowMillis, service.readMillis);
-    }
-
-    /** Applies the edit of a copy on the other side to its original in this cluster. */
-    private void editOriginalHere(Instance.Address address, InstanceOverride edit)
-            throws RefusedException {
-        var command =
-                new AdjustOverride(
-                                service.name,
-                                address,
-                                edit.enabled(),
-                                edit.weight(),
-                                Optional.empty())
-                        .withShortLived(true);
-        ThisSide.await(() -> here.instances().adjust(ThisSide.caller(link, ""), command));
-    }
-
-    /** Reads the original first, because Nacos sets the weight and the enabled state together. */
-    private void editOriginalThere(Instance.Address address, InstanceOverride edit)
-            throws IOException {
-        for (Instance original : CopyRules.originals(session.other.instances(service.name))) {
-            if (original.address().equals(address)) {
-                session.other.edit(service.name, edit.applyTo(original));
-                service.needsRead.set(true);
-                return;
-            }
-        }
-        throw new RefusedException(new Phrase("the other side no longer lists it"));
     }
 
     /** Records the lasting differences between the sides that no other problem explains. */
@@ -236,6 +190,7 @@ record ServiceExchange(
                         || !link.scope().includes(service.name);
         Set<Instance.Address> differing = isExplained ? new HashSet<>() : calls.differing();
         differing.removeAll(refused);
+        differing.removeIf(service.edits::isEdited);
         long nowMillis = here.runtime().steadyMillis();
         service.differing =
                 service.differences.observe(differing, nowMillis, service.readMillis).stream()

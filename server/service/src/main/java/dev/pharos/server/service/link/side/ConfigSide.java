@@ -135,8 +135,13 @@ public interface ConfigSide {
     /** Returns the gray releases of a configuration, as far as the side reveals them. */
     List<Gray> grays(ConfigKey key) throws IOException;
 
-    /** Starts or replaces the gray release that selects clients by address. */
-    void startGray(ConfigKey key, Gray gray) throws IOException;
+    /**
+     * Starts or replaces the gray release that selects clients by address.
+     *
+     * @param expectedMd5 the md5 of the release's current content, or an empty string for a new
+     *     release. Only this cluster checks it.
+     */
+    void startGray(ConfigKey key, Gray gray, String expectedMd5) throws IOException;
 
     /** Ends the gray release that selects clients by address. */
     void stopGray(ConfigKey key) throws IOException;

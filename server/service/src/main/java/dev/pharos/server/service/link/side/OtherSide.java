@@ -122,23 +122,20 @@ public interface OtherSide extends AutoCloseable {
             boolean leads)
             throws IOException;
 
-    /** Sets the weight and the enabled state of an instance, as an operator would. */
-    void edit(ServiceName service, Instance instance) throws IOException;
-
     /**
-     * Replaces an operator's edit of an instance. The server then lists the given weight and
-     * enabled state, and the metadata that was registered.
+     * Sets the weight, the enabled state and the metadata of an instance, as an operator would.
+     * This replaces an earlier edit.
+     *
+     * @param registered the metadata entries that the server knows without this edit
      */
-    void restore(ServiceName service, Instance instance) throws IOException;
+    void edit(ServiceName service, Instance values, Map<String, String> registered)
+            throws IOException;
 
     /**
      * Returns whether the mark of a copy can pass to a later instance at its address. The console
      * of Nacos sends all metadata back with an edit, and Nacos keeps that edit for the address.
      */
     boolean keepsMarks();
-
-    /** Returns whether the server keeps an edit after the instance has deregistered. */
-    boolean hasOverrides();
 
     /** Returns the clients that subscribe to a service, without links. */
     List<String> subscribers(ServiceName service) throws IOException;

@@ -2,74 +2,82 @@ package dev.pharos.server.service.link.side;
 
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Repeats the weight and the enabled state of an exported copy in its metadata.
+ * Repeats the values of an exported copy in one entry of its metadata: the weight, the enabled
+ * state, and a hash of the other metadata.
  *
  * <p>A link always writes the values together with this entry, and an operator changes only the
- * values. So every node can tell an edit from the write of another node, which may be outdated. The
- * entry does not name the node, because Nacos would list an address twice if the copies of two
- * nodes differed.
+ * values. So a listed copy itself shows which of its values were edited, even to a node that has
+ * just started, and even if the list is out of date. The entry does not name the node, because
+ * Nacos would list an address twice if the copies of two nodes differed.
  */
 public final class WrittenValues {
-    /** The number of characters of metadata that Nacos accepts by default. */
-    private static final int METADATA_MAX = 1_024;
-
-    private static final String PROBE_KEY = "pharos.link.probe";
+    private static final String SEPARATOR = "/";
 
     private WrittenValues() {}
 
-    /** Adds the entry, unless Nacos would refuse the copy only because of the entry. */
     public static Instance addTo(Instance copy) {
+        return withEntryOf(copy, copy);
+    }
+
+    /** Gives a copy the entry that describes the values of {@code written}. */
+    public static Instance withEntryOf(Instance copy, Instance written) {
         Map<String, String> metadata = new TreeMap<>(copy.metadata());
-        metadata.put(CopyMark.VALUES_KEY, CopyMark.valuesOf(copy));
-        return fits(copy.metadata()) && !fits(metadata) ? copy : copy.withMetadata(metadata);
-    }
-
-    private static boolean fits(Map<String, String> metadata) {
-        return metadata.entrySet().stream()
-                        .mapToInt(one -> one.getKey().length() + one.getValue().length())
-                        .sum()
-                <= METADATA_MAX;
-    }
-
-    /**
-     * Returns a listed copy with the values that a link has written, or empty if it has no entry.
-     */
-    public static Optional<Instance> of(Instance listed) {
-        return Optional.ofNullable(listed.metadata().get(CopyMark.VALUES_KEY))
-                .flatMap(values -> CopyMark.withValues(listed, values));
-    }
-
-    /**
-     * Returns a <i>probe</i>, which is a copy with a flag instead of the entry. If a server lists a
-     * probe with an entry, that entry comes from an override. So the override was made for a copy,
-     * and not for an earlier instance.
-     */
-    public static Instance asProbe(Instance copy) {
-        Map<String, String> metadata = otherMetadata(copy);
-        metadata.put(PROBE_KEY, "true");
+        metadata.put(CopyMark.VALUES_KEY, String.join(SEPARATOR, describe(written)));
         return copy.withMetadata(metadata);
     }
 
-    public static boolean isProbe(Instance listed) {
-        return listed.metadata().containsKey(PROBE_KEY);
+    private static List<String> describe(Instance copy) {
+        return List.of(
+                Double.toString(copy.weight()),
+                copy.enabled() ? "on" : "off",
+                HexFormat.of().toHexDigits(otherMetadata(copy).toString().hashCode()));
     }
 
-    /** Returns the entry alone, or an empty map if the copy has no entry. */
-    public static Map<String, String> entryOf(Instance copy) {
-        String values = copy.metadata().get(CopyMark.VALUES_KEY);
-        return values == null ? Map.of() : Map.of(CopyMark.VALUES_KEY, values);
+    /**
+     * Returns what the link may write without overwriting an edit. The result has each edited value
+     * of the listed copy, and otherwise the wanted values.
+     */
+    public static Instance keepingEdits(Instance wanted, Instance listed) {
+        String entry = listed.metadata().getOrDefault(CopyMark.VALUES_KEY, "");
+        List<String> written = List.of(entry.split(SEPARATOR, -1));
+        List<String> shown = describe(listed);
+        Instance kept = wanted;
+        if (!written.contains(shown.get(0))) {
+            kept = kept.withWeight(listed.weight());
+        }
+        if (!written.contains(shown.get(1))) {
+            kept = kept.withEnabled(listed.enabled());
+        }
+        if (!written.contains(shown.get(2))) {
+            kept = kept.withMetadata(listed.metadata());
+        }
+        return withEntryOf(kept, wanted);
     }
 
-    /** Returns the metadata of a copy without the entry and without the flag of a probe. */
-    public static Map<String, String> otherMetadata(Instance copy) {
+    /**
+     * Leaves out the registered metadata, because an override would hide its later changes. The
+     * entry stays with the values that it describes.
+     */
+    public static Instance asOverride(Instance values, Map<String, String> registered) {
+        Map<String, String> metadata = new TreeMap<>(values.metadata());
+        registered.forEach(
+                (key, value) -> {
+                    if (!key.equals(CopyMark.VALUES_KEY)) {
+                        metadata.remove(key, value);
+                    }
+                });
+        return values.withMetadata(metadata);
+    }
+
+    private static Map<String, String> otherMetadata(Instance copy) {
         Map<String, String> metadata = new TreeMap<>(copy.metadata());
         metadata.remove(CopyMark.VALUES_KEY);
-        metadata.remove(PROBE_KEY);
         return metadata;
     }
 }

@@ -6,215 +6,197 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.service.link.side.WrittenValues;
 import dev.pharos.server.spi.link.LinkProblem;
+import dev.pharos.server.spi.link.LinkProblem.Kind;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Orders of reads, writes and edits that real servers produce only by chance. */
+/** Edits of a copy on a server that stores them as overrides, as Nacos 2 does. */
 final class CopyEditsTest {
     private static final ServiceName SERVICE =
             new ServiceName(Namespace.PUBLIC, "DEFAULT_GROUP", "orders");
-    private static final Instance FIRST = Instance.at(SERVICE, "127.0.0.1", 81);
+    private static final Instance FIRST = noted(Instance.at(SERVICE, "127.0.0.1", 81), "first");
 
     private final ManualRuntime runtime = new ManualRuntime();
-    private boolean isResuming;
-    private final CopyEdits edits = CopyEdits.there(runtime, SERVICE, () -> isResuming);
-    private final List<InstanceOverride> forwarded = new ArrayList<>();
-    private final List<Instance> restored = new ArrayList<>();
-    private long readMillis;
+    private final Server server = new Server();
+    private CopyEdits edits = new CopyEdits(runtime, SERVICE);
+    private List<Instance> wanted = List.of();
 
-    /** Reads the list twice, one second apart, which confirms an edit. */
-    private void read(Instance wanted, Instance listed) {
-        for (int i = 0; i < 2; i++) {
-            runtime.pass(Duration.ofSeconds(1));
-            readMillis = runtime.steadyMillis();
-            edits.observe(List.of(wanted), List.of(listed), readMillis);
+    private static final class Server implements CopyEdits.Side {
+        List<Instance> registered = List.of();
+        Optional<Instance> override = Optional.empty();
+        int writes;
+
+        @Override
+        public List<Instance> read() {
+            return registered.stream()
+                    .map(one -> override.map(edit -> apply(edit, one)).orElse(one))
+                    .toList();
+        }
+
+        private static Instance apply(Instance edit, Instance instance) {
+            Map<String, String> metadata = new TreeMap<>(instance.metadata());
+            metadata.putAll(edit.metadata());
+            return edit.withMetadata(metadata);
+        }
+
+        @Override
+        public void edit(Instance values, Instance copy) {
+            writes++;
+            override = Optional.of(WrittenValues.asOverride(values, copy.metadata()));
+        }
+
+        /** The console sends all values back. */
+        void editInConsole(UnaryOperator<Instance> change) {
+            override = Optional.of(change.apply(read().getFirst()));
         }
     }
 
-    private void act() {
-        edits.forward((_, edit) -> forwarded.add(edit));
-        edits.restore(restored::add);
+    private static Instance noted(Instance instance, String note) {
+        Map<String, String> metadata = new TreeMap<>(instance.metadata());
+        metadata.put("note", note);
+        return instance.withMetadata(metadata);
     }
 
-    /** Edits the weight of the copy, after which the link has its own override there. */
-    private Instance leaveOverride() {
-        Instance edited = FIRST.withWeight(4);
-        read(FIRST, FIRST);
-        read(FIRST, edited);
-        act();
-        read(edited, edited);
-        act();
-        assertThat(restored).containsExactly(edited);
-        restored.clear();
-        return edited;
+    private void register(Instance original) {
+        wanted = List.of(WrittenValues.addTo(new CopyMark("id", "site").addTo(original)));
+        server.registered = wanted;
     }
 
-    @Test
-    void newMetadataOfTheOriginalDoesNotOverwriteAnUnseenEdit() {
-        Instance first = leaveOverride();
-        Instance second = first.withMetadata(Map.of("note", "second"));
-
-        edits.observe(List.of(second), List.of(first), readMillis);
-        act();
-        assertThat(restored).as("writes before the link has read the list again").isEmpty();
-
-        read(second, second.withMetadata(Map.of("note", "edited")));
-        act();
-        assertThat(restored).containsExactly(second);
-        assertThat(edits.problems())
-                .map(LinkProblem::kind)
-                .containsExactly(LinkProblem.Kind.EDIT_UNDONE);
+    private List<Instance> observe() {
+        runtime.pass(Duration.ofSeconds(1));
+        return edits.observe(wanted, server.read(), runtime.steadyMillis());
     }
 
-    @Test
-    void anEditBeforeTheFirstReadOfACopyIsUndoneAndReported() {
-        Instance offline = FIRST.withEnabled(false);
-        edits.observe(List.of(offline), List.of(), readMillis);
-
-        read(offline, offline.withWeight(5));
-        act();
-
-        assertThat(forwarded).isEmpty();
-        assertThat(restored).containsExactly(offline);
-        assertThat(edits.problems())
-                .map(LinkProblem::kind)
-                .containsExactly(LinkProblem.Kind.EDIT_UNDONE);
-    }
-
-    @Test
-    void aNewWeightOfTheOriginalReplacesTheOverrideAtOnce() {
-        Instance first = leaveOverride();
-
-        edits.observe(List.of(first.withWeight(0)), List.of(first), readMillis);
-        act();
-
-        assertThat(restored).containsExactly(first.withWeight(0));
-    }
-
-    @Test
-    void newMetadataDoesNotPostponeAWriteThatHasFailed() {
-        Instance first = leaveOverride();
-        Instance offline = first.withEnabled(false);
-        edits.observe(List.of(offline), List.of(first), readMillis);
-        edits.restore(
-                _ -> {
-                    throw new IOException("no answer");
-                });
-
-        Instance next = offline.withMetadata(Map.of("note", "next"));
-        edits.observe(List.of(next), List.of(first), readMillis);
-        act();
-
-        assertThat(restored).containsExactly(next);
-    }
-
-    @Test
-    void aWaitingEditEndsWithItsOriginalEvenIfTheCopyIsStillListed() {
-        read(FIRST, FIRST);
-        read(FIRST, FIRST.withWeight(0));
-
-        edits.keepCopiesOf(List.of());
-        act();
-        read(FIRST, FIRST.withWeight(0));
-        read(FIRST, FIRST.withWeight(0));
-        act();
-
-        assertThat(forwarded).isEmpty();
-        assertThat(restored).containsExactly(FIRST);
-    }
-
-    @Test
-    void theOutdatedCopiesOfACutOffNodeNeverReachTheOriginal() {
-        Instance current = WrittenValues.addTo(FIRST.withWeight(4).withEnabled(false));
-        edits.setRival(CopyEdits.Rival.POSSIBLE);
-        // A node of release 0.5.0 has written the last copy.
-        for (Instance outdated :
-                List.of(WrittenValues.addTo(FIRST), WrittenValues.addTo(FIRST), FIRST)) {
-            read(current, current);
-            read(current, outdated);
-            act();
+    private void settle() throws IOException {
+        for (int i = 0; i < 10; i++) {
+            edits.repair(observe(), server);
         }
-        assertThat(forwarded).isEmpty();
-        assertThat(restored).containsExactly(current, current, current);
+    }
+
+    private void copy(Instance original) throws IOException {
+        register(original);
+        settle();
+    }
+
+    private void assertListed(String values, Kind... problems) {
+        assertThat(server.read())
+                .map(one -> one.weight() + " " + one.enabled() + " " + one.metadata().get("note"))
+                .containsExactly(values);
+        assertThat(edits.problems()).map(LinkProblem::kind).containsExactly(problems);
     }
 
     @Test
-    void anEditOfAnOutdatedCopyForwardsOnlyTheEditedValue() {
-        Instance current = WrittenValues.addTo(FIRST.withWeight(4));
-        edits.setRival(CopyEdits.Rival.POSSIBLE);
-        read(current, current);
-        read(current, WrittenValues.addTo(FIRST).withEnabled(false));
-        act();
-        assertThat(forwarded)
-                .map(edit -> edit.applyTo(current))
-                .containsExactly(current.withEnabled(false));
+    void aCopyWithoutEditsNeedsNoOverrideEvenIfTheListLags() throws IOException {
+        copy(FIRST);
+        List<Instance> lagging = server.read();
+        register(noted(FIRST, "second").withWeight(2).withEnabled(false));
+        edits.repair(edits.observe(wanted, lagging, runtime.steadyMillis()), server);
+        assertThat(edits.problems()).isEmpty();
+        settle();
+
+        assertListed("2.0 false second");
+        assertThat(server.writes).isZero();
     }
 
     @Test
-    void aConsoleCanTakeAnEditBackWithTheMetadataThatItHasReadBefore() {
-        Instance edited = leaveOverride();
-        edits.setRival(CopyEdits.Rival.HIDDEN_BY_OVERRIDES);
-        read(edited, WrittenValues.addTo(FIRST));
-        act();
-        assertThat(forwarded.getLast().weight()).contains(FIRST.weight());
+    void keepsTheEditedValueAndFollowsTheOriginalInTheOtherValues() throws IOException {
+        copy(FIRST);
+        server.editInConsole(one -> one.withWeight(3));
+        copy(noted(FIRST, "second").withWeight(2).withEnabled(false));
+        assertListed("3.0 false second", Kind.EDIT_REFUSED);
+        assertThat(server.writes).isOne();
     }
 
     @Test
-    void aStartingLinkReplacesItsOwnOverride() {
-        Instance current = WrittenValues.addTo(FIRST);
-        edits.inherit(Set.of(FIRST.address()));
-        read(current, WrittenValues.addTo(FIRST.withEnabled(false)));
-        read(current, WrittenValues.addTo(FIRST.withEnabled(false)));
-        act();
-        assertThat(restored).containsExactly(current);
-    }
-
-    /** Starts against a server that has an override with the weight 5 and the given metadata. */
-    private void resume(Instance original, Map<String, String> metadata) {
-        isResuming = true;
-        edits.setNeedsProbes(true);
-        var override =
-                new InstanceOverride(Optional.empty(), Optional.of(5.0), new TreeMap<>(metadata));
-        Instance wanted = WrittenValues.addTo(new CopyMark("id", "site").addTo(original));
-        for (int i = 0; i < 2; i++) {
-            read(wanted, override.applyTo(edits.withProbes(List.of(wanted)).getFirst()));
-            act();
-        }
-        assertThat(edits.withProbes(List.of(wanted))).containsExactly(wanted);
+    void keepsEditedMetadata() throws IOException {
+        copy(FIRST);
+        server.editInConsole(one -> noted(one, "edited"));
+        copy(noted(FIRST, "second").withWeight(2));
+        assertListed("2.0 true edited", Kind.EDIT_REFUSED);
     }
 
     @Test
-    void aStartingLinkForwardsAnEarlierEditOnlyToTheFirstInstanceAtItsAddress() {
-        resume(FIRST, Map.of(CopyMark.VALUES_KEY, "1.0/on"));
-        assertThat(restored).isEmpty();
-
-        edits.keepCopiesOf(List.of());
-        resume(FIRST, Map.of(CopyMark.VALUES_KEY, "1.0/on"));
-        assertThat(forwarded).map(edit -> edit.applyTo(FIRST)).containsExactly(FIRST.withWeight(5));
+    void aNewRunOfTheLinkKeepsAnEditThatNoRunHasSeen() throws IOException {
+        copy(FIRST);
+        server.editInConsole(one -> one.withEnabled(false));
+        edits = new CopyEdits(runtime, SERVICE);
+        copy(FIRST.withWeight(2));
+        assertListed("2.0 false first", Kind.EDIT_REFUSED);
     }
 
     @Test
-    void anEarlierEditDoesNotReplaceAChangeOfTheOriginal() {
-        resume(FIRST.withWeight(2), Map.of(CopyMark.VALUES_KEY, "1.0/on"));
-        assertThat(forwarded).isEmpty();
+    void keepsAnEditThatArrivesAfterTheLinkHasPlannedAWrite() throws IOException {
+        copy(FIRST);
+        server.editInConsole(one -> one);
+        register(FIRST.withWeight(2));
+        observe();
+        observe();
+        List<Instance> planned = observe();
+        assertThat(planned).isNotEmpty();
+
+        server.editInConsole(one -> one.withEnabled(false));
+        edits.repair(planned, server);
+        settle();
+        assertListed("2.0 false first", Kind.EDIT_REFUSED);
     }
 
     @Test
-    void anOverrideThatMayBelongToAnEarlierInstanceIsNotForwarded() {
-        edits.inherit(Set.of(FIRST.address()));
-        resume(FIRST, Map.of());
-        assertThat(forwarded).isEmpty();
-        assertThat(restored).isEmpty();
+    void theCopyFollowsAgainAfterTheSameEditOfTheOriginal() throws IOException {
+        copy(FIRST);
+        server.editInConsole(one -> one.withEnabled(false));
+        copy(FIRST.withEnabled(false));
+        assertListed("1.0 false first");
+        copy(FIRST);
+        assertListed("1.0 true first");
+    }
+
+    @Test
+    void anApprovalDiscardsOnlyTheEditThatTheStatusHasNamed() throws IOException {
+        copy(FIRST);
+        server.editInConsole(one -> one.withWeight(3));
+        settle();
+        assertThat(edits.approve(List.of("public/DEFAULT_GROUP/app.yaml"))).isEmpty();
+        assertThat(edits.approve(List.of())).hasSize(1);
+        server.editInConsole(one -> one.withWeight(4));
+        settle();
+        assertListed("4.0 true first", Kind.EDIT_REFUSED);
+
+        edits.approve(List.of(LinkProblem.nameOf(SERVICE, FIRST.address())));
+        settle();
+        assertListed("1.0 true first", Kind.EDIT_UNDONE);
+    }
+
+    /** A rollout script disables an instance, and the application then starts on this side. */
+    @Test
+    void aCopyDoesNotInheritTheEditOfAnEarlierInstanceButKeepsALaterEdit() throws IOException {
+        server.registered = List.of(FIRST);
+        server.editInConsole(one -> one.withEnabled(false));
+        settle();
+        server.registered = List.of();
+        settle();
+        copy(noted(FIRST, "moved"));
+        assertListed("1.0 true moved", Kind.EDIT_UNDONE);
+
+        server.editInConsole(one -> one.withEnabled(false));
+        settle();
+        assertListed("1.0 false moved", Kind.EDIT_UNDONE, Kind.EDIT_REFUSED);
+    }
+
+    @Test
+    void reportsThatAPersistentCopyWasDeleted() throws IOException {
+        copy(FIRST.withEphemeral(false));
+        server.registered = List.of();
+        settle();
+        copy(FIRST.withEphemeral(false));
+        assertListed("1.0 true first", Kind.EDIT_UNDONE);
     }
 }
