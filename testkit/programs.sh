@@ -16,12 +16,15 @@ umask 022
 NODEJS_VERSION=26.15.1
 
 # Sets the PROGRAMS of a name, and the packages that contain them in DEBIAN and in CONDA (conda-forge).
+# SUFFIX is added to the names of all fetched programs.
 describe() {
-    DEBIAN=$1 CONDA=
+    DEBIAN=$1 CONDA='' SUFFIX=''
     case $1 in
         mariadb) PROGRAMS='mariadbd mariadb-install-db mariadb mysql' DEBIAN='mariadb-server-core mariadb-client-core' ;;
         # Galera copies the data to a new member with scripts of the full server package.
         galera) PROGRAMS='rsync lsof wsrep_sst_rsync' DEBIAN='galera-4 mariadb-server rsync lsof' ;;
+        # Debian has no MySQL. The suffix keeps its programs apart from the programs of MariaDB.
+        mysql) PROGRAMS='mysqld-8.4 mysql-8.4' SUFFIX=-8.4 DEBIAN='' CONDA='mysql-server=8.4 mysql-client=8.4' ;;
         postgresql) PROGRAMS='initdb pg_basebackup psql' CONDA=postgresql ;;
         prometheus) PROGRAMS='prometheus promtool' ;;
         pgbouncer | slapd) PROGRAMS=$1 ;;
@@ -110,7 +113,7 @@ add_launchers() (
             flags=
             # This script would look for its files in /usr.
             [ "${file##*/}" != mariadb-install-db ] || flags="--basedir=\"\$root/usr\""
-            cat >"usr/launch/${file##*/}" <<SCRIPT || exit
+            cat >"usr/launch/${file##*/}$SUFFIX" <<SCRIPT || exit
 #!/bin/sh
 root=\${0%/usr/launch/*}
 for folder in "\$root"/usr/lib/*-linux-* "\$root"/lib/*-linux-*; do

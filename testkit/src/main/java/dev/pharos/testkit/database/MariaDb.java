@@ -41,12 +41,12 @@ public final class MariaDb implements DatabaseServer {
 
     private final Path folder;
     private final int port;
-    private final List<String> prefix;
+    private final List<String> program;
     private final List<String> options;
     private Process process;
 
-    private MariaDb(Path folder, int port, List<String> prefix, List<String> options) {
-        this.prefix = prefix;
+    private MariaDb(List<String> program, Path folder, int port, List<String> options) {
+        this.program = program;
         this.folder = folder;
         this.port = port;
         this.options = options;
@@ -76,7 +76,14 @@ public final class MariaDb implements DatabaseServer {
 
     /** Starts a server on existing data. {@code prefix} has the words in front of its command. */
     static MariaDb launch(Path folder, int port, List<String> prefix, String... options) {
-        MariaDb server = new MariaDb(folder, port, prefix, List.of(options));
+        List<String> program = new ArrayList<>(prefix);
+        program.addAll(MariaDbData.server(folder.resolve("data")));
+        return launch(program, folder, port, List.of(options));
+    }
+
+    /** Starts a server on existing data, with a command that names its data folder. */
+    static MariaDb launch(List<String> program, Path folder, int port, List<String> options) {
+        MariaDb server = new MariaDb(program, folder, port, options);
         server.awaitReady();
         return server;
     }
@@ -215,8 +222,7 @@ START SLAVE
     }
 
     private Process launch() {
-        List<String> command = new ArrayList<>(prefix);
-        command.addAll(MariaDbData.server(folder.resolve("data")));
+        List<String> command = new ArrayList<>(program);
         command.addAll(OPTIONS);
         command.add("--port=" + port);
         command.add("--socket=" + folder.resolve("socket"));

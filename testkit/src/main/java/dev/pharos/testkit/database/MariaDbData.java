@@ -29,6 +29,14 @@ final class MariaDbData {
                     .toAbsolutePath();
     private static final Path MADE = HOME.resolve("made");
 
+    /** The statements that create the account of the tests. */
+    static final String ACCOUNT =
+            """
+                CREATE USER IF NOT EXISTS '%1$s'@'%%' IDENTIFIED BY '%2$s';
+                GRANT ALL ON *.* TO '%1$s'@'%%' WITH GRANT OPTION;
+                """
+                    .formatted(MariaDb.USER, MariaDb.PASSWORD);
+
     private MariaDbData() {}
 
     /** Returns the command of the server, without options for its network. */
@@ -36,7 +44,7 @@ final class MariaDbData {
         return command(MYSQLD.isBlank() ? "mariadbd" : MYSQLD, data);
     }
 
-    private static List<String> command(String program, Path data) {
+    static List<String> command(String program, Path data) {
         List<String> words = new ArrayList<>(List.of(program.strip().split(" +")));
         words.add(1, "--no-defaults");
         words.add("--user=" + System.getProperty("user.name"));
@@ -77,13 +85,7 @@ final class MariaDbData {
 
     private static void make() throws IOException {
         Path data = Folders.emptied(HOME.resolve("data"));
-        Files.writeString(
-                HOME.resolve("account.sql"),
-                """
-                CREATE USER IF NOT EXISTS '%1$s'@'%%' IDENTIFIED BY '%2$s';
-                GRANT ALL ON *.* TO '%1$s'@'%%' WITH GRANT OPTION;
-                """
-                        .formatted(MariaDb.USER, MariaDb.PASSWORD));
+        Files.writeString(HOME.resolve("account.sql"), ACCOUNT);
         // mariadb-install-db fails in a folder whose path has a blank.
         Path temporary = Files.createTempDirectory("pharos-database");
         Path home = Files.createSymbolicLink(temporary.resolve("home"), HOME);

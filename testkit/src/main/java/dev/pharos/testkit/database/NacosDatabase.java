@@ -1,6 +1,7 @@
 package dev.pharos.testkit.database;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -69,10 +70,16 @@ public final class NacosDatabase {
 
     /** Returns the settings of a cluster's node, each as {@code key=value}. */
     public static List<String> settings(String url, String user) {
-        return List.of(
-                "db.num=1",
-                "db.url.0=" + url,
-                "db.user=" + user,
-                "db.password=" + DatabaseServer.PASSWORD);
+        return settings(List.of(url), user);
+    }
+
+    /** As {@link #settings(String, String)}, for several servers. */
+    public static List<String> settings(List<String> urls, String user) {
+        List<String> settings = new ArrayList<>(List.of("db.num=" + urls.size()));
+        for (int i = 0; i < urls.size(); i++) {
+            settings.add("db.url." + i + "=" + urls.get(i));
+        }
+        settings.addAll(List.of("db.user=" + user, "db.password=" + DatabaseServer.PASSWORD));
+        return List.copyOf(settings);
     }
 }

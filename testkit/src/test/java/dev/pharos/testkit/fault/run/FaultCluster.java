@@ -13,6 +13,7 @@ import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.OperatorLogin;
 import dev.pharos.testkit.database.DatabaseServer;
 import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.MysqlGroup;
 import dev.pharos.testkit.database.NacosDatabase;
 import dev.pharos.testkit.database.PostgreSql;
 import dev.pharos.testkit.fault.SmallDisk;
@@ -37,15 +38,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Three nodes, each in a network namespace, with a disk in memory and a clock of its own, and
- * perhaps a database. A fourth place is for a node that joins for a while. Providers and consumers
- * each have a proxy in front of the three nodes.
+ * Three nodes, each in a network namespace, with a disk in memory and a skewed clock of its own,
+ * and perhaps a database. A fourth place is for a node that joins for a while. Providers and
+ * consumers each have a proxy in front of the three nodes.
  */
 final class FaultCluster implements AutoCloseable {
     static final int SIZE = 3;
     private static final int PORT = 8848;
     private static final int GRPC_OFFSET = 1000;
     private static final int DISK_MEGABYTES = 160;
+
+    /**
+     * How far the clock of each place is ahead during all faults. It is too little for a finding.
+     */
+    private static final List<Integer> SKEW_SECONDS = List.of(10, 0, -10, 0);
 
     private final Path folder;
     private final List<String> flags;
@@ -57,11 +63,13 @@ final class FaultCluster implements AutoCloseable {
     private final List<NodeProcess> nodes = new ArrayList<>();
     private final List<NginxProxy> proxies = new ArrayList<>();
     private Optional<DatabaseServer> database = Optional.empty();
+    private Optional<MysqlGroup> group = Optional.empty();
 
     /** Where the configurations are kept. */
     enum Store {
         DATA_FOLDER,
         MYSQL,
+        MYSQL_GROUP,
         POSTGRESQL
     }
 
@@ -90,17 +98,19 @@ final class FaultCluster implements AutoCloseable {
     }
 
     private void open(Store store) throws IOException {
-        if (store != Store.DATA_FOLDER) {
-            Path home = folder.resolve("database");
-            String address = network.outsideAddress();
-            DatabaseServer server =
-                    store == Store.MYSQL
-                            ? MariaDb.start(home, "--bind-address=127.0.0.1," + address)
-                            : PostgreSql.startInNetwork(home, address);
-            closing.push(server::close);
-            NacosDatabase.create(server);
-            NacosDatabase.createOperator(server);
-            database = Optional.of(server);
+        Path home = folder.resolve("database");
+        String address = network.outsideAddress();
+        String binding = "--bind-address=127.0.0.1," + address;
+        switch (store) {
+            case DATA_FOLDER -> {}
+            case MYSQL -> use(MariaDb.start(home, binding));
+            case POSTGRESQL -> use(PostgreSql.startInNetwork(home, address));
+            case MYSQL_GROUP -> {
+                MysqlGroup started = MysqlGroup.start(home, binding);
+                closing.push(started::close);
+                group = Optional.of(started);
+                prepare(MysqlGroup.awaitPrimary(started.members()));
+            }
         }
         list(SIZE);
         for (int i = 0; i < SIZE; i++) {
@@ -123,6 +133,25 @@ final class FaultCluster implements AutoCloseable {
                         network.address(host),
                         network.inside(host)));
         add(new NginxProxy(folder.resolve("consumers-proxy"), addresses));
+    }
+
+    private void use(DatabaseServer server) {
+        closing.push(server::close);
+        database = Optional.of(server);
+        prepare(server);
+    }
+
+    private static void prepare(DatabaseServer server) {
+        NacosDatabase.create(server);
+        NacosDatabase.createOperator(server);
+    }
+
+    private List<String> databaseSettings() {
+        List<String> urls =
+                Stream.concat(database.stream(), groupMembers().stream())
+                        .map(one -> one.url("nacos").replace("127.0.0.1", network.outsideAddress()))
+                        .toList();
+        return urls.isEmpty() ? List.of() : NacosDatabase.settings(urls, NacosDatabase.OPERATOR);
     }
 
     private void add(NginxProxy proxy) {
@@ -152,13 +181,7 @@ final class FaultCluster implements AutoCloseable {
                                 "pharos.cluster.secret=known-to-the-nodes-of-this-run-alone",
                                 "pharos.snapshot.entries=200",
                                 "pharos.logs=" + folder.resolve("logs" + place)));
-        database.ifPresent(
-                server ->
-                        settings.addAll(
-                                NacosDatabase.settings(
-                                        server.url("nacos")
-                                                .replace("127.0.0.1", network.outsideAddress()),
-                                        NacosDatabase.OPERATOR)));
+        settings.addAll(databaseSettings());
         List<String> allFlags = Stream.concat(Stream.of("-Xmx512m"), flags.stream()).toList();
         return NodeProcess.startAt(
                 new NodeProcess.Site(network.address(place), PORT, before, allFlags),
@@ -212,6 +235,15 @@ final class FaultCluster implements AutoCloseable {
         return database.orElseThrow();
     }
 
+    MysqlGroup group() {
+        return group.orElseThrow();
+    }
+
+    /** Returns the members of the MySQL group, or an empty list for another store. */
+    List<MariaDb> groupMembers() {
+        return group.map(MysqlGroup::members).orElse(List.of());
+    }
+
     Http http() {
         return http;
     }
@@ -220,9 +252,12 @@ final class FaultCluster implements AutoCloseable {
         return folder;
     }
 
-    /** Sets the wall clock of one node's process; the machine's clock stays. */
+    /**
+     * Sets the wall clock of one node's process, in addition to its skew. The machine's clock
+     * stays.
+     */
     void setClock(int place, Duration ahead) throws IOException {
-        replace(clockFile(place), "%+d\n".formatted(ahead.toSeconds()));
+        replace(clockFile(place), "%+d\n".formatted(ahead.toSeconds() + SKEW_SECONDS.get(place)));
     }
 
     private Path clockFile(int place) {

@@ -19,6 +19,8 @@ enum FaultKind {
     SLOW_DISK("slow disk"),
     HANGING_DISK("hanging disk"),
     CLOCK_JUMP("clock jumps by a day"),
+    CLOCK_LEAP("clock jumps a year ahead, and back"),
+    SKEWED_CLOCKS("`kill -9` of the leader while the clocks differ by hours"),
     REPLACE_NODE("a node is replaced by an empty one"),
     ADD_AND_REMOVE_NODE("a fourth node joins and leaves"),
     MISSING_KEY_FILE("the key file of a node is missing"),
@@ -42,7 +44,11 @@ enum FaultKind {
     REWIND_DATABASE("the database goes back in time"),
     CHANGED_PASSWORD("the database password is changed"),
     REMOVED_ACCOUNT("the database account is removed, and the database restarts"),
-    EXHAUSTED_CONNECTIONS("the database has no free connection");
+    EXHAUSTED_CONNECTIONS("the database has no free connection"),
+    GROUP_PRIMARY_RESTARTS("the primary of a MySQL group restarts outside the group"),
+    GROUP_PRIMARY_AND_NODE_RESTART("a node restarts while the old primary is outside the group"),
+    GROUP_PRIMARY_HANGS("the primary of a MySQL group hangs until it is expelled"),
+    GROUP_MAJORITY_HANGS("the primary of a MySQL group loses its majority");
 
     private final String title;
 
@@ -62,6 +68,10 @@ enum FaultKind {
     Reach reach() {
         return switch (this) {
             case CLOCK_JUMP,
+                    CLOCK_LEAP,
+                    GROUP_PRIMARY_RESTARTS,
+                    GROUP_PRIMARY_HANGS,
+                    GROUP_MAJORITY_HANGS,
                     MISSING_NODE_LIST,
                     PROVIDERS_DIE,
                     KILL_DATABASE,
@@ -72,6 +82,8 @@ enum FaultKind {
                     EXHAUSTED_CONNECTIONS ->
                     Reach.NONE;
             case KILL_LEADER,
+                    SKEWED_CLOCKS,
+                    GROUP_PRIMARY_AND_NODE_RESTART,
                     KILL_FOLLOWER,
                     KILL_TWO,
                     SUSPEND,
@@ -104,7 +116,15 @@ enum FaultKind {
         };
     }
 
-    boolean needsDatabase() {
-        return compareTo(KILL_DATABASE) >= 0;
+    /**
+     * Returns whether the fault can happen with a store. A MySQL group gets only its own faults.
+     */
+    boolean appliesTo(FaultCluster.Store store) {
+        boolean needsGroup = compareTo(GROUP_PRIMARY_RESTARTS) >= 0;
+        return switch (store) {
+            case DATA_FOLDER -> compareTo(KILL_DATABASE) < 0;
+            case MYSQL, POSTGRESQL -> !needsGroup;
+            case MYSQL_GROUP -> needsGroup;
+        };
     }
 }

@@ -94,7 +94,9 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
                     cluster.disk(victim).resume();
                 }
             }
-            case CLOCK_JUMP -> jump(victim);
+            case CLOCK_JUMP -> jump(victim, 1, -1, 0);
+            case CLOCK_LEAP -> jump(victim, 365, 0);
+            case SKEWED_CLOCKS -> killWithSkewedClocks(leader, victim);
             case REPLACE_NODE -> {
                 List<NodeProcess> killed = kill(victim);
                 Folders.emptied(cluster.disk(victim).folder().resolve("data"));
@@ -159,6 +161,16 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
                         "database-(unreachable|refuses-connections) .*");
                 AccountMistake.REMOVED_ACCOUNT.repair(cluster.database());
             }
+            case GROUP_PRIMARY_RESTARTS -> new GroupFaults(this).restartPrimary(() -> {});
+            case GROUP_PRIMARY_AND_NODE_RESTART ->
+                    new GroupFaults(this)
+                            .restartPrimary(
+                                    () -> {
+                                        cluster.node(victim).kill();
+                                        cluster.node(victim).restart();
+                                    });
+            case GROUP_PRIMARY_HANGS -> new GroupFaults(this).suspendPrimary();
+            case GROUP_MAJORITY_HANGS -> new GroupFaults(this).suspendSecondaries();
         }
     }
 
@@ -325,17 +337,34 @@ record Faults(FaultCluster cluster, Doctors doctors, Random random) {
                                 + further));
     }
 
-    private void jump(int node) throws IOException {
-        for (long days : List.of(1L, -1L, 0L)) {
-            cluster.setClock(node, Duration.ofDays(days));
-            await("the node shows its clock")
-                    .until(
-                            () -> Math.round(clockAhead(node).toHours() / 24.0),
-                            seen -> seen == days);
+    private void jump(int node, int... daysAhead) throws IOException {
+        for (int days : daysAhead) {
+            setClock(node, Duration.ofDays(days));
             if (days != 0) {
                 watchAll(BRIEF, new Expected("clock-off " + addresses(node) + ": .*", INTERRUPTED));
             }
         }
+    }
+
+    /** One node runs ahead and the next node runs behind, before and after an election. */
+    private void killWithSkewedClocks(int leader, int ahead) throws IOException {
+        int behind = (ahead + 1) % FaultCluster.SIZE;
+        setClock(ahead, Duration.ofHours(2));
+        setClock(behind, Duration.ofHours(-3));
+        watchAll(BRIEF, new Expected("clock-off .*", INTERRUPTED));
+        cluster.node(leader).kill();
+        RealTime.pass(BRIEF);
+        cluster.node(leader).restart();
+        cluster.awaitServing();
+        RealTime.pass(LONG);
+        setClock(ahead, Duration.ZERO);
+        setClock(behind, Duration.ZERO);
+    }
+
+    private void setClock(int node, Duration ahead) throws IOException {
+        cluster.setClock(node, ahead);
+        await("the node shows its clock")
+                .until(() -> clockAhead(node).minus(ahead).abs(), error -> error.toMinutes() == 0);
     }
 
     private static void hide(Path file, Runnable meanwhile) throws IOException {

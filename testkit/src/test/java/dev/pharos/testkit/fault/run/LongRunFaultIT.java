@@ -2,7 +2,6 @@ package dev.pharos.testkit.fault.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.testkit.database.DatabaseKind;
 import dev.pharos.testkit.machine.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -52,10 +53,14 @@ final class LongRunFaultIT {
     @Test
     @Timeout(value = 7, unit = TimeUnit.DAYS)
     void keepsItsPromisesUnderFaults() throws Exception {
-        Duration total = Duration.ofMinutes(Long.getLong("minutes", 9));
+        Duration total = Duration.ofMinutes(Long.getLong("minutes", 12));
         List<FaultCluster.Store> stores =
-                DatabaseKind.selected()
-                        .map(kind -> List.of(FaultCluster.Store.valueOf(kind.name())))
+                Optional.ofNullable(System.getProperty("database"))
+                        .map(
+                                name ->
+                                        List.of(
+                                                FaultCluster.Store.valueOf(
+                                                        name.toUpperCase(Locale.ROOT))))
                         .orElseGet(() -> List.of(FaultCluster.Store.values()));
         long passes = Math.ceilDiv(total.toSeconds(), stores.size() * CLUSTER_MAX.toSeconds());
         Folders.emptied(FOLDER);
@@ -74,7 +79,7 @@ final class LongRunFaultIT {
 
     private void run(FaultCluster.Store store, Path folder, Duration time)
             throws IOException, InterruptedException {
-        if (selected().noneMatch(kind -> applies(kind, store))) {
+        if (selected().noneMatch(kind -> kind.appliesTo(store))) {
             return;
         }
         try (FaultCluster cluster = FaultCluster.start(folder, store, List.of());
@@ -89,11 +94,11 @@ final class LongRunFaultIT {
     }
 
     private FaultKind takeNext(FaultCluster.Store store) {
-        if (coming.stream().noneMatch(kind -> applies(kind, store))) {
+        if (coming.stream().noneMatch(kind -> kind.appliesTo(store))) {
             coming.addAll(shuffled());
         }
         FaultKind next =
-                coming.stream().filter(kind -> applies(kind, store)).findFirst().orElseThrow();
+                coming.stream().filter(kind -> kind.appliesTo(store)).findFirst().orElseThrow();
         coming.remove(next);
         return next;
     }
@@ -115,10 +120,6 @@ final class LongRunFaultIT {
     private static Stream<FaultKind> selected() {
         String pattern = System.getProperty("fault", ".*");
         return Stream.of(FaultKind.values()).filter(kind -> kind.name().matches(pattern));
-    }
-
-    private static boolean applies(FaultKind kind, FaultCluster.Store store) {
-        return store != FaultCluster.Store.DATA_FOLDER || !kind.needsDatabase();
     }
 
     private void record(FaultRun.Round round) throws IOException {

@@ -3,6 +3,7 @@ package dev.pharos.testkit.fault.run;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue;
 import java.time.Duration;
@@ -156,7 +157,10 @@ final class Writers {
         return List.copyOf(failures);
     }
 
-    /** Returns the acknowledged writes that a node lacks, except for the excused configurations. */
+    /**
+     * Returns the acknowledged writes that a node or a member of the MySQL group lacks, except for
+     * the excused configurations.
+     */
     List<Promise.Violation> lost(Set<String> excused) {
         List<Promise.Violation> lost = new ArrayList<>();
         for (NodeProcess node : cluster.nodes()) {
@@ -182,6 +186,15 @@ final class Writers {
                                                             + write
                                                             + " of "
                                                             + name)));
+        }
+        for (MariaDb member : cluster.groupMembers()) {
+            String query = "SELECT content FROM config_info WHERE group_id = '" + name + "'";
+            Set<String> stored = new HashSet<>();
+            member.rows("nacos", query).forEach(stored::addAll);
+            configs.values().stream()
+                    .filter(write -> !stored.contains(write))
+                    .map(write -> "the MySQL server at port " + member.port() + " lacks " + write)
+                    .forEach(text -> lost.add(Promise.DURABLE.broken(text)));
         }
         return lost;
     }
