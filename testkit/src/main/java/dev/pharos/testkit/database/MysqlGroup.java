@@ -24,6 +24,7 @@ import org.awaitility.Awaitility;
 public final class MysqlGroup implements AutoCloseable {
     private static final int SIZE = 3;
     private static final String PROGRAM = "mysqld-8.4";
+    private static final String GROUP_NAME = "6f0b7a1e-0000-4000-8000-000000000001";
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final List<Integer> groupPorts =
@@ -79,7 +80,7 @@ public final class MysqlGroup implements AutoCloseable {
                                 "--gtid-mode=ON",
                                 "--enforce-gtid-consistency=ON",
                                 "--plugin-load-add=group_replication.so",
-                                "--group-replication-group-name=6f0b7a1e-0000-4000-8000-000000000001",
+                                "--group-replication-group-name=" + GROUP_NAME,
                                 "--group-replication-start-on-boot=OFF",
                                 "--group-replication-recovery-get-public-key=ON",
                                 "--group-replication-ip-allowlist=127.0.0.1",

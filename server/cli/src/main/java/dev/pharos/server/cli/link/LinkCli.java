@@ -136,7 +136,8 @@ public final class LinkCli {
     @Command(
             description =
                     "Let the link overwrite or remove configurations that it has kept because they"
-                            + " differ. The history keeps the replaced versions. The command also discards the edit of an instance's copy on the other side.")
+                            + " differ. The history keeps the replaced versions. The command also"
+                            + " discards the edit of an instance's copy on the other side.")
     int overwrite(
             @Mixin NodeCommand command,
             @Parameters(index = "0", paramLabel = "NAME", description = NAME) String name,
@@ -144,13 +145,15 @@ public final class LinkCli {
                             index = "1..*",
                             paramLabel = "CONFIGURATION",
                             description =
-                                    "A configuration or an instance as pharos link status shows it, such as"
+                                    "A configuration or an instance as pharos link status"
+                                            + " shows it, such as"
                                             + " public/DEFAULT_GROUP/app.yaml.")
                     @Nullable List<String> given,
             @Option(
                             names = "--all",
                             description =
-                                    "Overwrite all configurations and edits that the link has kept.")
+                                    "Overwrite all configurations and edits that the"
+                                            + " link has kept.")
                     boolean isAll)
             throws IOException {
         List<String> configs = given == null ? List.of() : given;

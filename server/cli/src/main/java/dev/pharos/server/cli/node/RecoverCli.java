@@ -23,7 +23,9 @@ import picocli.CommandLine.Option;
                     + " then join the cluster.",
             "",
             "Without --yes, the command only says what would be lost, and the exit code"
-                    + " is 1. The command refuses while a missing member is known to run. If a missing member does not answer at all, check that it is off, and name it in --stopped."
+                    + " is 1. The command refuses while a missing member is known to run. If a"
+                    + " missing member does not answer at all, check that it is off, and name it"
+                    + " in --stopped."
         },
         footer = {
             "  pharos cluster recover",

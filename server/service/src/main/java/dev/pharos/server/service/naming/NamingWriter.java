@@ -142,7 +142,8 @@ public final class NamingWriter {
                         target.ip() + ":" + target.port(),
                         new Phrase(
                                         "it is a link's copy, so it cannot be edited here. Edit"
-                                                + " the original in the service {service} at {origin}")
+                                                + " the original in the service {service}"
+                                                + " at {origin}")
                                 .with("service", service)
                                 .with(
                                         "origin",

@@ -498,7 +498,8 @@ public final class ConfigSync {
         now.details().forEach(replaced::remove);
         if (!replaced.isEmpty()) {
             LOG.warn(
-                    "the link has replaced details of a configuration with the details of its source: config={} before={}",
+                    "the link has replaced details of a configuration with the details of its"
+                            + " source: config={} before={}",
                     key,
                     replaced);
         }

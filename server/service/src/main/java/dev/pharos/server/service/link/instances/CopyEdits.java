@@ -108,7 +108,9 @@ final class CopyEdits {
                 .forEach(
                         address ->
                                 LOG.warn(
-                                        "somebody has edited the copy {} on the other side. The link keeps the edit, and does not change the original",
+                                        "somebody has edited the copy {} on the other side."
+                                                + " The link keeps the edit, and does not change"
+                                                + " the original",
                                         nameOf(address)));
         edited = nowEdited;
         Set<Instance.Address> lasting = outdated.observe(differing, nowMillis, readMillis);
