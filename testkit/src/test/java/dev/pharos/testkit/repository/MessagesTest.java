@@ -1,6 +1,5 @@
 package dev.pharos.testkit.repository;
 
-import dev.pharos.testkit.cluster.OperatorLogin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.Catalogue;
@@ -9,6 +8,7 @@ import dev.pharos.server.cli.CliMain;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.OperatorLogin;
 import dev.pharos.testkit.cluster.ServerBuild;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.machine.JvmFlags;
@@ -216,7 +216,15 @@ final class MessagesTest {
             String data = "--data=" + cluster.follower().folder().resolve("data");
             try (NodeProcess other = NodeProcess.start(folder.resolve("other"))) {
                 List<String> words =
-                        new ArrayList<>(List.of("link", "add", "old", "--to", other.address(), "--apply", data));
+                        new ArrayList<>(
+                                List.of(
+                                        "link",
+                                        "add",
+                                        "old",
+                                        "--to",
+                                        other.address(),
+                                        "--apply",
+                                        data));
                 words.addAll(OperatorLogin.optionsFor(other.address()));
                 assertThat(Cli.run(words.toArray(String[]::new)).status()).isZero();
             }
