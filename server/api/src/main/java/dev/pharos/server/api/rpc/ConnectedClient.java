@@ -18,7 +18,6 @@ import dev.pharos.server.api.grpc.PushRequest;
 import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.naming.ServiceJson;
-import dev.pharos.server.push.PendingListeners;
 import dev.pharos.server.service.config.ListenedConfig;
 import dev.pharos.server.service.config.stay.Visit;
 import dev.pharos.server.spi.BufferBudget;
@@ -71,7 +70,6 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private final ListEncoder encoder;
     private final Visit visit;
     private final ClientCache cache;
-    private final PendingListeners pending;
     private final boolean listensLate;
     private final Map<ConfigKey, ListenedConfig> listenedConfigs = new ConcurrentHashMap<>();
 
@@ -116,13 +114,16 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         this.encoder = encoder;
         this.visit = services.configs().stays().open(subscriber(), socketIp);
         this.cache = new JavaClientCache(connection, services.runtime(), listenedConfigs);
-        this.pending = services.configs().listeners().dispatcher().pendingListeners();
         Optional<Duration> delay = connection.setup().listenDelay();
         this.listensLate = delay.isPresent();
         delay.ifPresent(
                 time ->
-                        pending.connected(
-                                subscriber(), Namespace.of(connection.setup().namespace()), time));
+                        services.configs()
+                                .listeners()
+                                .expectListener(
+                                        subscriber(),
+                                        Namespace.of(connection.setup().namespace()),
+                                        time));
     }
 
     /** Returns whether the SDK repeats its listen requests only long after a reconnect. */
@@ -131,13 +132,13 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     void hasListened() {
-        pending.listened(connection.id());
+        services.configs().listeners().noteListen(connection.id());
     }
 
     /** Ends the records about the connection. */
     void disconnected() {
         visit.end(Visit.Ending.of(connection.end()));
-        pending.disconnected(connection.id());
+        services.configs().listeners().noteDisconnect(connection.id());
     }
 
     /**
@@ -278,7 +279,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      */
     void delayFetched(ConfigKey key) {
         if (listensLate) {
-            pending.read(connection.id());
+            services.configs().listeners().noteRead(connection.id());
         }
         if (announced.remove(key)) {
             connection.pause(List.of(key), CONFIG_PAUSE);

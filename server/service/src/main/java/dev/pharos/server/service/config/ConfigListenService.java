@@ -5,6 +5,7 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigReader;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Resource;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.config.edit.ConfigLog;
@@ -13,6 +14,7 @@ import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.state.ConfigStateMachine;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -154,6 +156,23 @@ public record ConfigListenService(
                 .map(ListenedConfig::key)
                 .filter(key -> dispatcher.answeredPolls().returned(key, client))
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Records a new connection of a client that may wait for {@code delay} before it listens. */
+    public void expectListener(Subscriber client, Namespace namespace, Duration delay) {
+        dispatcher.pendingListeners().connected(client, namespace, delay);
+    }
+
+    public void noteRead(String connection) {
+        dispatcher.pendingListeners().read(connection);
+    }
+
+    public void noteListen(String connection) {
+        dispatcher.pendingListeners().listened(connection);
+    }
+
+    public void noteDisconnect(String connection) {
+        dispatcher.pendingListeners().disconnected(connection);
     }
 
     public void unwatch(ConfigKey key, PushChannel channel) {
