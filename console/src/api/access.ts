@@ -41,7 +41,7 @@ export type AuditEntry = Schema<'AuditEntry'>;
 
 export type AuditFilter = With<Query<'GET', '/v3/console/ops/audit'>, 'pageNo' | 'pageSize'>;
 
-export const listAudit = (filter: AuditFilter): Promise<Page<AuditEntry>> =>
+export const listAudit = (filter: AuditFilter): Promise<Schema<'AuditPage'>> =>
   call('GET', '/v3/console/ops/audit', { query: filter });
 
 /** Has every right, and cannot be given away. */

@@ -60,7 +60,7 @@ export function translator(language: Language): Translate {
   const error: Translate['error'] = (coded) => (memberOf(coded, language) as string | undefined) ?? coded.en;
   const instead: Translate['instead'] = (english, text, values) => (language === 'en' ? english : t(text, values));
   const user = (name: string) => {
-    if (name === '(operator)' || name === '(server)') return t(name);
+    if (name === '(operator)' || name === '(server)' || name === '(database)') return t(name);
     return name.replace(/^link (\S+)$/, (_, link: string) => t('link {name}', { name: link }));
   };
   return Object.assign(t, { language, error, field, instead, user });

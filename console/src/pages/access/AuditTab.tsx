@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { Segmented } from 'antd';
+import { Alert, Segmented } from 'antd';
 import { useState } from 'react';
 import { listAudit, type AuditEntry } from '../../api/access';
 import { DataTable } from '../../components/DataTable';
@@ -49,6 +49,16 @@ export function AuditTab() {
         <TimeField label={t('Since')} value={filter.since} onChange={(since) => setFilter({ since })} />
         <TimeField label={t('Until')} value={filter.until} onChange={(until) => setFilter({ until })} />
       </div>
+      {entries.data?.missing.map((one) => (
+        <Alert
+          key={one.reason}
+          type="warning"
+          showIcon
+          className="gap-below"
+          title={t('The list is incomplete')}
+          description={plain(t.field(one, 'reason'))}
+        />
+      ))}
       <DataTable<AuditEntry>
         query={entries}
         paging={filter}

@@ -48,7 +48,7 @@ export function RecentChanges() {
             <span className="muted">
               <Time at={one.at} />
             </span>
-            {!one.isGray && <GoBackButton origin={one} onClick={setOrigin} isCompact />}
+            {!one.isGray && <GoBackButton origin={{ ...one, entry: Number(one.id) }} onClick={setOrigin} isCompact />}
           </li>
         ))}
       </ul>

@@ -9,6 +9,8 @@ import { useTranslation } from '../../i18n';
 /** The change of a configuration from which a rollback starts. */
 export interface Origin extends ConfigKey {
   at: number;
+  /** The number of the history entry, which names the change without any clock. */
+  entry?: number;
   user: string;
 }
 

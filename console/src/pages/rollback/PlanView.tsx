@@ -68,7 +68,7 @@ function Warnings({ plan }: { plan: RollbackPlan }) {
     unparsed.length > 0 && t('These former contents have syntax errors: {names}', names(unparsed)),
     plan.remaining > 0 &&
       t(
-        '{count} more {count:change does|changes do} not fit into one request. Go back to the same time again afterwards.',
+        'Up to {count} more {count:change does|changes do} not fit into one request. Go back to the same time again afterwards.',
         {
           count: plan.remaining,
         },

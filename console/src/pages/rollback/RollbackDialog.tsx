@@ -22,9 +22,10 @@ export function RollbackDialog({ origin, onClose }: { origin: Origin; onClose: (
   const [at, setAt] = useState(origin.at);
   const [isOfUser, setOfUser] = useState(false);
   const [isSingle, setSingle] = useState(false);
+  const to = new Date(at).toISOString();
   const query = {
     namespaceId,
-    to: new Date(at).toISOString(),
+    ...(at === origin.at && origin.entry !== undefined ? { toEntry: origin.entry } : { to }),
     ...(isOfUser && { user: origin.user }),
     ...(isSingle && { groupName: origin.groupName, dataIds: origin.dataId }),
   };
@@ -40,7 +41,7 @@ export function RollbackDialog({ origin, onClose }: { origin: Origin; onClose: (
   const edits = plan.data?.changes.map((one) => one.edit) ?? [];
   // The default note is stored, and all users see the same note.
   const store = () =>
-    createRequest({ namespaceId, publish: proposal.isDirect }, proposal.note || `Roll back to ${query.to}`, edits);
+    createRequest({ namespaceId, publish: proposal.isDirect }, proposal.note || `Roll back to ${to}`, edits);
   const send = async () => {
     if (await proposal.open(store)) onClose();
     else await plan.refetch();

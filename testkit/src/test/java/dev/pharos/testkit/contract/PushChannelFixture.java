@@ -59,6 +59,7 @@ import dev.pharos.server.service.naming.NamingWriter;
 import dev.pharos.server.service.naming.PatternSubscriptionService;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.SubscriptionService;
+import dev.pharos.server.service.retention.RetentionJob;
 import dev.pharos.server.service.versioned.VersionEndpoints;
 import dev.pharos.server.service.versioned.VersionStore;
 import dev.pharos.server.settings.Settings;
@@ -183,7 +184,8 @@ final class PushChannelFixture implements AutoCloseable {
                         log,
                         new LevelGate(MemberLevels.ALONE, state),
                         new AuthSettings(Settings.standard()).tokens(),
-                        new PasswordHasher());
+                        new PasswordHasher(),
+                        RetentionJob.Retention.STANDARD.history());
         RpcDispatcher.Services services =
                 new RpcDispatcher.Services(
                         runtime,

@@ -10,6 +10,7 @@ import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.tables.DatabaseHistoryStore;
 import dev.pharos.testkit.machine.FreePorts;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests reads of former versions that get no connection to the database. */
+/** Tests the reads of the history table. */
 final class DatabaseHistoryStoreTest {
     private MariaDb server;
 
@@ -67,6 +68,36 @@ final class DatabaseHistoryStoreTest {
                     });
             assertThat(numbers).containsExactly(1L);
             assertThat(history.load(1)).isPresent();
+        }
+    }
+
+    @Test
+    void tellsTheTwoPassesOfARepeatedHourApart() {
+        long first = Instant.parse("2025-10-26T00:30:00Z").toEpochMilli();
+        long second = Instant.parse("2025-10-26T01:30:00Z").toEpochMilli();
+        String copy =
+                "INSERT INTO his_config_info (id, data_id, group_id, tenant_id, content, op_type,"
+                        + " encrypted_data_key, gmt_modified, ext_info) SELECT id, data_id,"
+                        + " group_id,"
+                        + " tenant_id, content, 'U', '', '2025-10-26 02:30:00', %s FROM"
+                        + " his_config_info"
+                        + " WHERE nid = 1";
+        for (long millis : List.of(first, second)) {
+            server.run(
+                    "nacos",
+                    copy.formatted("JSON_REPLACE(ext_info, '$.pharos_changed', " + millis + ")"));
+        }
+        String url = server.url("nacos").replace("?", "?serverTimezone=Europe/Berlin&");
+        try (DatabaseHistoryStore history = withOneConnection(url)) {
+            List<Long> times = new ArrayList<>();
+            history.scan(first + 1, second, row -> times.add(row.changed().atMillis()));
+            assertThat(times).containsExactly(second);
+            assertThat(history.isAmbiguous(second)).isFalse();
+
+            server.run("nacos", copy.formatted("NULL"));
+            assertThat(history.isAmbiguous(first)).isTrue();
+            assertThat(history.isAmbiguous(second)).isTrue();
+            assertThat(history.isAmbiguous(second + 3_600_000)).isFalse();
         }
     }
 

@@ -184,7 +184,9 @@ final class Nacos33TablesTest {
         node.run(new ConfigCommand.Remove(StorageNode.key("removed"), new Author("ann", ""), 1));
         assertThat(node.view("removed")).isEmpty();
 
-        node.run(new ConfigCommand.PurgeHistory(0, 100, Duration.ofDays(1).toMillis()));
+        node.run(
+                new ConfigCommand.PurgeHistory(
+                        System.currentTimeMillis() - Duration.ofDays(1).toMillis(), 100, 0));
         await().until(
                         () -> server.rows("nacos", "SELECT data_id FROM his_config_info"),
                         rows -> !rows.contains(List.of("reloaded")));

@@ -2,6 +2,7 @@ package dev.pharos.testkit.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.BuiltInUsers;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -181,6 +182,21 @@ final class Model {
         record(key, "", formal.put(key, version), version);
     }
 
+    /** Sets or removes a main version as SQL does. The node then writes the history entry. */
+    void observe(ConfigName key, Optional<Version> now) {
+        Version old = now.isPresent() ? formal.put(key, now.get()) : formal.remove(key);
+        if (old == null ? now.isPresent() : !old.isSameAs(now.orElse(null))) {
+            String operation = old == null ? "I" : now.isPresent() ? "U" : "D";
+            history.add(
+                    new HistoryEntry(
+                            key,
+                            operation,
+                            old == null ? now.get().by(BuiltInUsers.DATABASE) : old,
+                            "",
+                            BuiltInUsers.DATABASE));
+        }
+    }
+
     void publishGray(ConfigName key, String name, Version version) {
         record(key, name, grays(key).put(name, version), version);
     }
@@ -267,6 +283,11 @@ final class Model {
      */
     Model withTablesOf(Model dumped, boolean hasPermissionTable) {
         Model mixed = dumped.withLogOf(this, true);
+        Set<ConfigName> keys = new HashSet<>(formal.keySet());
+        keys.addAll(dumped.formal.keySet());
+        mixed.formal.clear();
+        mixed.formal.putAll(formal);
+        keys.forEach(key -> mixed.observe(key, dumped.formal(key)));
         // The dump leaves the table of safeguards as it is.
         mixed.protectedNamespaces.clear();
         mixed.protectedNamespaces.addAll(protectedNamespaces);

@@ -9,7 +9,6 @@ import dev.pharos.server.service.encryption.KeyFile;
 import dev.pharos.server.storage.RestorePolicy;
 import dev.pharos.testkit.database.DatabaseServer;
 import dev.pharos.testkit.golden.json.JsonValue.Members;
-import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.model.Model.ConfigName;
 import java.nio.file.Files;
@@ -61,8 +60,8 @@ final class RollbackLaws {
                     }
                     knowsNothingBetweenABackupAndItsRestore(api, node, store);
                     if (database.isPresent()) {
-                        removesNothingThatAnOlderDumpLacks(api, node, store);
-                        doesNotGuessAfterSql(api, node, store, database.get());
+                        undoesChangesBySql(api, node, store, database.get());
+                        knowsTheGapOfALossInTheDatabase(api, node, store, database.get());
                         findsVersionsBehindABusyHistory(api, node, store, database.get());
                     }
                 });
@@ -140,24 +139,45 @@ final class RollbackLaws {
         }
     }
 
-    private static void removesNothingThatAnOlderDumpLacks(Api api, HurriedNode node, Store store)
-            throws Exception {
+    private static void knowsTheGapOfALossInTheDatabase(
+            Api api, HurriedNode node, Store store, Database database) {
         publish(api, "dump", "old", "1");
+        Instant inTheDump = RollbackSteps.nextTime(store);
+        publish(api, "dump", "old", "2");
+        RollbackSteps.nextTime(store);
+        publish(api, "dump", "lost", "1");
         Instant lost = RollbackSteps.nextTime(store);
-        node.close();
-        // An empty folder cannot tell this database from a dump that lacks a configuration.
-        Folders.emptied(node.data());
-        node.start();
-        publish(api, "dump", "recovered", "1");
+        database.run("DELETE FROM his_config_info WHERE data_id = 'lost'");
+        database.run("DELETE FROM config_info WHERE data_id = 'lost'");
+        awaitRemoval(api, node, new ConfigName("dump", "lost"));
+        await().until(
+                        () -> RollbackSteps.plan(api, "dump", lost, List.of()),
+                        RollbackPlan::mayLackDeleted);
+        publish(api, "dump", "lost", "1");
 
         RollbackPlan plan = RollbackSteps.plan(api, "dump", lost, List.of());
         assertThat(plan.changes()).isEmpty();
         assertThat(plan.unknown())
                 .map(RollbackPlan.Doubt::cause)
                 .containsOnly(PastState.Cause.DATA_LOSS);
+        assertThat(RollbackSteps.plan(api, "dump", inTheDump, List.of()).changes())
+                .map(one -> one.change().name().dataId())
+                .containsExactly("old");
+        assertThat(api.get("/v3/auth/audit").with("since", lost.toString()).send().text())
+                .contains("has lost data");
+        RollbackSteps.nextTime(store);
     }
 
-    private static void doesNotGuessAfterSql(
+    private static void awaitRemoval(Api api, HurriedNode node, ConfigName key) {
+        await().pollInSameThread()
+                .untilAsserted(
+                        () -> {
+                            node.hurry(10);
+                            api.get("/v3/admin/cs/config").of(key).send().expect(false);
+                        });
+    }
+
+    private static void undoesChangesBySql(
             Api api, HurriedNode node, Store store, Database database) {
         for (String dataId : List.of("updated", "untimed", "deleted", "overwritten", "later")) {
             publish(api, "sql", dataId, "good");
@@ -171,24 +191,25 @@ final class RollbackLaws {
         database.run("UPDATE config_info SET content = 'by sql' WHERE data_id = 'untimed'");
         database.run("DELETE FROM config_info WHERE data_id = 'deleted'");
         publish(api, "sql", "overwritten", "bad");
-        await().pollInSameThread()
-                .untilAsserted(
-                        () -> {
-                            node.hurry(10);
-                            api.get("/v3/admin/cs/config")
-                                    .of(new ConfigName("sql", "deleted"))
-                                    .send()
-                                    .expect(false);
-                        });
+        awaitRemoval(api, node, new ConfigName("sql", "deleted"));
 
         RollbackPlan plan = RollbackSteps.plan(api, "sql", time, List.of());
+        // If no scan came between the UPDATE and the publication, no node has seen the UPDATE.
         assertThat(plan.unknown())
-                .filteredOn(one -> one.cause() == PastState.Cause.SQL)
+                .filteredOn(one -> one.cause() != PastState.Cause.OLD_TABLES)
                 .map(one -> one.name().dataId())
-                .containsExactly("deleted", "overwritten", "untimed", "updated");
-        assertThat(plan.changes())
-                .map(one -> one.change().name().dataId())
-                .containsExactly("later");
+                .isSubsetOf("overwritten");
+        RollbackSteps.publish(api, plan);
+        for (String dataId : List.of("updated", "untimed", "deleted", "later")) {
+            assertThat(
+                            api.get("/v3/admin/cs/config")
+                                    .of(new ConfigName("sql", dataId))
+                                    .send()
+                                    .data()
+                                    .text("content"))
+                    .as(dataId)
+                    .contains("good");
+        }
 
         publish(api, "seconds", "a", "1");
         Members stored =

@@ -5,6 +5,7 @@ import dev.pharos.testkit.model.Model.HistoryEntry;
 import dev.pharos.testkit.model.Model.Space;
 import dev.pharos.testkit.model.Model.Version;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Random changes in the tables, each made in the model too: as an operator makes them, or as a
@@ -51,7 +52,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
             publishAsNacos(key, version);
         } else {
             database.together(() -> write(key, version));
-            model.formal.put(key, version);
+            model.observe(key, Optional.of(version));
         }
         return (isNacos ? "Nacos publishes " : "SQL writes ") + key + " " + version;
     }
@@ -157,7 +158,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
                         writeHistory(model.history.getLast());
                     }
                 });
-        model.formal.remove(key);
+        model.observe(key, Optional.empty());
         return (isNacos ? "Nacos removes " : "SQL deletes ") + key;
     }
 

@@ -201,7 +201,7 @@ final class NewSubjectTest {
             LevelGate gate = new LevelGate(() -> members, state);
             log = storage.start(runtime, state, LogMeter.fresh()).wrapped(gate::guard);
             Supplier<AccessView> accounts = state.of(AccessState.SUBJECT)::view;
-            var audit = new AuditRecorder(runtime, log.services(), gate);
+            var audit = new AuditRecorder(runtime, log.services());
             writer =
                     new CommandWriter(
                             log.commands(),

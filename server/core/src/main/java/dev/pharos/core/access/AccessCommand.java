@@ -55,7 +55,9 @@ public sealed interface AccessCommand extends Command<Outcome> {
                     RevokePermission _,
                     SetSigningKey _ ->
                     ACCOUNTS;
-            case RecordChange entry -> ACCOUNTS.storing(entry.change());
+            // Every release that can share a cluster with this release reads audit entries. So
+            // they need not wait until each member has reported its release.
+            case RecordChange entry -> FeatureLevel.FIRST.storing(entry.change());
             case CreateToken _, RevokeToken _, RecordTokenUses _ -> FeatureLevel.API_TOKENS;
             case LogOut _ -> FeatureLevel.LOGOUTS;
             case Coded _ -> FeatureLevel.CODED_TEXTS;

@@ -4,13 +4,9 @@ import dev.pharos.core.config.Author;
 import dev.pharos.core.model.Phrase;
 import java.util.List;
 
-/**
- * The entries of the audit trail that record the restores of backups. A rollback needs their times,
- * because the history lacks the changes between a backup and its restore. The trail reaches every
- * member and every later backup, and release 0.6.0 can read it.
- */
+/** Decides which accounts, revocations and audit entries a restored backup gets. */
 public final class Restores {
-    /** Stored entries are recognized by this text, so do not change it. */
+
     private static final Phrase CHANGE = new Phrase("restore a backup");
 
     private Restores() {}
@@ -90,14 +86,5 @@ public final class Restores {
     private static Phrase revocationOf(String token) {
         var command = new AccessCommand.RevokeToken(token, new Author("", ""), 0);
         return Phrase.of(command.declaration().line().get());
-    }
-
-    /** Returns the times of the restores that the trail still has. */
-    public static List<Long> times(AccessView view) {
-        String stored = CHANGE.encode();
-        return view.audit().values().stream()
-                .filter(entry -> entry.stored().equals(stored))
-                .map(AuditEntry::atMillis)
-                .toList();
     }
 }

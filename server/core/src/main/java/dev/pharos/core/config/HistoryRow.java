@@ -98,7 +98,26 @@ public record HistoryRow(
     }
 
     /** A history row together with its content and metadata. */
-    public record RowWithBody(HistoryRow row, Body body) {}
+    public record RowWithBody(HistoryRow row, Body body) {
+        /** Returns a row that holds a main version, for a database that assigns the number. */
+        public static RowWithBody unnumbered(
+                Operation operation, Configuration version, Configuration.AuditStamp by) {
+            Body body = new Body(version.key(), version.content(), version.metadata());
+            return new RowWithBody(
+                    new HistoryRow(
+                            0,
+                            body.key(),
+                            operation,
+                            body.content().md5(),
+                            body.content().type(),
+                            body.size(),
+                            body.metadata(),
+                            Optional.empty(),
+                            version.modified(),
+                            by),
+                    body);
+        }
+    }
 
     /**
      * Returns the memory that this row uses, in bytes. Values that are shared with the previous row

@@ -5,6 +5,9 @@ public final class BuiltInUsers {
     public static final String OPERATOR = "(operator)";
     public static final String SERVER = "(server)";
 
+    /** The author of a change that a node has found in the tables without a history row. */
+    public static final String DATABASE = "(database)";
+
     private static final String LINK = "link ";
 
     private BuiltInUsers() {}
@@ -22,6 +25,7 @@ public final class BuiltInUsers {
         return switch (name) {
             case OPERATOR -> new Phrase("(operator)").withEnglish(OPERATOR);
             case SERVER -> new Phrase("(server)").withEnglish(SERVER);
+            case DATABASE -> new Phrase("(database)").withEnglish(DATABASE);
             default -> Phrase.of(name);
         };
     }

@@ -53,11 +53,11 @@ public record PendingRestore(Path folder, RestorePolicy policy, String backup) {
     }
 
     /**
-     * Completes the restore for a node that has no database. Fails if the restore was run with
-     * {@code --keep-database}. Such a restore leaves out the user accounts of the backup, so the
-     * node would start without users.
+     * Checks the restore for a node that has no database. Fails if the restore was run with {@code
+     * --keep-database}. Such a restore leaves out the user accounts of the backup, so the node
+     * would start without users.
      */
-    public void completeWithoutDatabase() throws IOException {
+    public void requireAccounts() throws IOException {
         if (policy == RestorePolicy.KEEP) {
             throw new PhrasedException(
                     new Phrase(
@@ -68,7 +68,6 @@ public record PendingRestore(Path folder, RestorePolicy policy, String backup) {
                                             + " accounts from the backup")
                             .with("command", forcedCommand()));
         }
-        complete();
     }
 
     private String forcedCommand() {

@@ -11,6 +11,7 @@ import dev.pharos.core.config.ConfigState.HistoryChange;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryGap;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.memory.ImmutableTreeMap;
@@ -60,6 +61,7 @@ public final class ConfigStateMachine implements ConfigReplica {
     private final PushDispatcher dispatcher;
     private final ConfigHistoryStore configHistoryStore;
     private final SingleWriterQueue queue;
+    private final LateRows lateRows;
     private final Map<ConfigKey, EncodedValue<ConfigView>> views = new ConcurrentHashMap<>();
 
     /**
@@ -101,6 +103,7 @@ public final class ConfigStateMachine implements ConfigReplica {
             PushDispatcher dispatcher,
             ConfigHistoryStore configHistoryStore) {
         this.dispatcher = dispatcher;
+        this.lateRows = new LateRows(runtime);
         this.configHistoryStore = configHistoryStore;
         this.queue =
                 new SingleWriterQueue(
@@ -196,6 +199,7 @@ public final class ConfigStateMachine implements ConfigReplica {
         return queue.deliver(
                 () -> {
                     state.restore(snapshot);
+                    lateRows.forgetAfter(snapshot.counters().row());
                     return snapshot.counters().revision();
                 });
     }
@@ -292,6 +296,10 @@ public final class ConfigStateMachine implements ConfigReplica {
         return history.getOrDefault(key, List.of());
     }
 
+    public LateRows lateRows() {
+        return lateRows;
+    }
+
     /** Returns the archive, which has the rows that do not fit into memory. */
     public Optional<HistoryArchive> historyArchive() {
         return configHistoryStore.archive();
@@ -336,7 +344,8 @@ public final class ConfigStateMachine implements ConfigReplica {
         return found.stream().findFirst();
     }
 
-    private HistoryRow.Body decrypted(HistoryRow.Body body) {
+    /** Decrypts the body of a history row. Throws a {@code FaultException} if that fails. */
+    public HistoryRow.Body decrypted(HistoryRow.Body body) {
         ConfigContent content = decryption.apply(body.key(), body.content());
         return body.with(content.requireReadable());
     }
@@ -383,9 +392,15 @@ public final class ConfigStateMachine implements ConfigReplica {
         historyBytes = state.historyBytes();
         historySize = state.historySize();
         capacities = state.capacities();
+        if (announcing) {
+            past.added().forEach(one -> lateRows.add(one.row()));
+        }
         state.drainChanged().forEach(this::publish);
         if (announcing) {
-            past.added().stream().map(HistoryRow.RowWithBody::row).forEach(this::log);
+            past.added().stream()
+                    .map(HistoryRow.RowWithBody::row)
+                    .filter(HistoryGap::isChange)
+                    .forEach(this::log);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.pharos.server.state;
 
+import dev.pharos.core.config.HistoryGap;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
@@ -8,8 +9,10 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.store.HistoryArchive;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -66,7 +69,17 @@ public final class WholeHistory {
                 consumer);
     }
 
-    /** Prefers the row in memory, because a row of the archive lacks its size. */
+    /** Returns the periods whose changes were lost, oldest first. */
+    public List<HistoryGap> gaps() {
+        List<HistoryGap> gaps = new ArrayList<>();
+        scan(HistoryGap.KEY, row -> HistoryGap.of(row).ifPresent(gaps::add));
+        return gaps;
+    }
+
+    /**
+     * Prefers the row in memory, because a row of the archive lacks its size. If their times
+     * differ, the archive is right: the change log has local times, which can repeat.
+     */
     private void merge(
             Stream<HistoryRow> inMemory,
             BiConsumer<HistoryArchive, Consumer<HistoryRow>> scan,
@@ -76,14 +89,17 @@ public final class WholeHistory {
                         inMemory.sorted(Comparator.comparingLong(HistoryRow::number)).toList());
         Consumer<HistoryRow> merge =
                 archived -> {
-                    boolean isInMemory = false;
-                    while (!recent.isEmpty() && recent.element().number() <= archived.number()) {
-                        isInMemory = recent.element().number() == archived.number();
+                    while (!recent.isEmpty() && recent.element().number() < archived.number()) {
                         consumer.accept(recent.remove());
                     }
-                    if (!isInMemory) {
-                        consumer.accept(archived);
-                    }
+                    HistoryRow same =
+                            !recent.isEmpty() && recent.element().number() == archived.number()
+                                    ? recent.remove()
+                                    : archived;
+                    consumer.accept(
+                            same.changed().atMillis() == archived.changed().atMillis()
+                                    ? same
+                                    : archived);
                 };
         stored.historyArchive()
                 .ifPresent(archive -> read(archive, () -> scan.accept(archive, merge)));

@@ -85,4 +85,17 @@ final class LevelGateTest {
                 .map(entry -> Phrase.decode(entry.stored()).chinese())
                 .containsExactly("create user ann", "clear the login report", "创建用户 bob", "清空鉴权报告");
     }
+
+    @Test
+    void storesAnAuditEntryBeforeAMemberHasReportedItsRelease() {
+        List<Member> members = List.of(new Member("b:8848", OptionalInt.empty()));
+        CommandLog log =
+                new LevelGate(() -> members, state).guard(new InMemoryCommandLog(runtime, state));
+        String code = new Phrase("clear the login report").encode();
+
+        var appended = log.append(new AccessCommand.RecordChange(code, new Author("ann", ""), 1));
+
+        assertThat(appended.toCompletableFuture()).isCompleted();
+        assertThat(state.of(AccessState.SUBJECT).view().audit().values()).hasSize(1);
+    }
 }

@@ -10,6 +10,7 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.account.AuditService;
@@ -49,23 +50,36 @@ public record AuditEndpoints(AuditService audit) implements Endpoints {
                 get(USER, "Searches the audit trail. For administrators only")
                         .at("/v3/console/ops/audit")
                         .takes(FILTER, PAGE)
-                        .answersPage(
-                                AuditService.Change.class,
-                                r ->
-                                        Page.of(
-                                                audit.changes(r.caller(), r.get(FILTER)),
-                                                r.get(PAGE))));
+                        .answers(
+                                AuditService.Listing.class,
+                                r -> audit.changes(r.caller(), r.get(FILTER), r.get(PAGE))));
     }
 
     private HttpResponse list(Request request) {
         var filter = new AuditService.Filter("", "", "", request.get(PERIOD));
-        return Results.page(
-                Page.of(audit.changes(request.caller(), filter), request.get(PAGE)),
-                (json, one) ->
-                        json.number("time", one.at().toEpochMilli())
-                                .text("user", one.user())
-                                .text("ip", one.ip())
-                                .text("connectionIp", one.connectionIp())
-                                .phrase("change", one.change()));
+        AuditService.Listing found = audit.changes(request.caller(), filter, request.get(PAGE));
+        var page =
+                new Page<>(
+                        found.totalCount(),
+                        found.pageNumber(),
+                        found.pagesAvailable(),
+                        found.pageItems());
+        return Results.object(
+                json -> {
+                    Results.pageMembers(json, page, AuditEndpoints::members);
+                    json.objects(
+                            "missing",
+                            found.missing(),
+                            (to, one) -> to.phrase("reason", one.reason()));
+                });
+    }
+
+    private static void members(JsonWriter json, AuditService.Change one) {
+        json.number("time", one.at().toEpochMilli())
+                .text("user", one.user())
+                .text("ip", one.ip())
+                .text("connectionIp", one.connectionIp())
+                .phrase("change", one.change());
+        one.config().ifPresent(config -> json.number("entry", config.entry()));
     }
 }

@@ -6,6 +6,8 @@ import static dev.pharos.server.api.endpoint.Field.list;
 import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.model.CommaList;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.config.ConfigBodies;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoint.Form;
@@ -21,13 +23,21 @@ import java.util.Optional;
 /** Plans the rollback of a namespace to a former time. */
 public record RollbackEndpoints(RollbackPlanner planner, ConfigBodies bodies) implements Endpoints {
 
-    private static final Param<Instant> TO =
-            text("to")
-                    .about(
-                            "the time in ISO 8601 with its offset; the changes at this"
-                                    + " time and later are undone")
-                    .instant()
-                    .required();
+    private static final Param<RollbackPlanner.Target> TO =
+            Param.of(
+                    text("to")
+                            .about(
+                                    "the time in ISO 8601 with its offset; the changes at this time"
+                                            + " and later are undone")
+                            .instant()
+                            .optional(),
+                    text("toEntry")
+                            .about(
+                                    "instead of a time, the number of the first history entry that"
+                                            + " is undone")
+                            .longInteger()
+                            .optional(),
+                    RollbackEndpoints::target);
     private static final Param<Optional<String>> GROUP =
             text("groupName").about("the default is all groups").optional();
     private static final Param<Optional<String>> AUTHOR =
@@ -64,5 +74,17 @@ public record RollbackEndpoints(RollbackPlanner planner, ConfigBodies bodies) im
         RollbackPlanner.Plan plan = planner.plan(r.caller(), selection);
         long bytes = plan.steps().stream().mapToLong(step -> step.change().bytes()).sum();
         return bodies.result(r.call(), bytes, RollbackPlan.of(selection, plan));
+    }
+
+    private static RollbackPlanner.Target target(Optional<Instant> time, Optional<Long> entry) {
+        if (time.isPresent() == entry.isPresent()) {
+            throw FaultException.invalid(
+                    "to",
+                    time.map(Instant::toString).orElse(""),
+                    new Phrase("either to or toEntry"));
+        }
+        return time.isPresent()
+                ? new RollbackPlanner.Target.Time(time.get())
+                : new RollbackPlanner.Target.Entry(entry.orElseThrow());
     }
 }

@@ -19,7 +19,7 @@ import java.util.Set;
  *
  * @param changes the changes that fit into one change request
  * @param unknown the configurations that do not go back, or go back only in part
- * @param remaining the number of changes that need a further change request
+ * @param remaining the number of changes that need further change requests, at most
  * @param mayLackDeleted whether the history may lack configurations that were deleted since that
  *     time. A warning gives the reason.
  */
@@ -39,13 +39,15 @@ public record RollbackPlan(
      * @param hasGray whether the configuration has a gray release. A removal ends the gray release,
      *     and other changes keep it.
      * @param edit the entry for the body that creates the change request
+     * @param part the changes with the same number can be published without the other changes
      */
     @JsonTypeName("RollbackStep")
     public record Step(
             @JsonUnwrapped RequestDetail.Change change,
             List<String> users,
             boolean hasGray,
-            Edit edit) {
+            Edit edit,
+            int part) {
 
         static Step of(RollbackPlanner.Step step) {
             ConfigChange change = step.change();
@@ -57,7 +59,8 @@ public record RollbackPlan(
                     RequestDetail.Change.of(change, Set.of()),
                     step.past().users(),
                     step.hasGray(),
-                    edit.basedOn(md5(change.before())));
+                    edit.basedOn(md5(change.before())),
+                    step.part());
         }
 
         private static String md5(Optional<ConfigChange.Version> version) {
@@ -76,7 +79,7 @@ public record RollbackPlan(
     static RollbackPlan of(RollbackPlanner.Selection selection, RollbackPlanner.Plan plan) {
         return new RollbackPlan(
                 selection.namespace(),
-                selection.to(),
+                plan.to(),
                 plan.steps().stream().map(Step::of).toList(),
                 plan.doubts().stream()
                         .map(

@@ -30,8 +30,9 @@ public final class DatabaseCli {
             name = "write-back",
             description =
                     "Write this node's configurations back to the database. Configurations that"
-                            + " exist only in the database, or that are newer in the database, stay"
-                            + " unchanged.")
+                            + " exist only in the database stay unchanged. Versions that it"
+                            + " overwrites"
+                            + " stay in the history.")
     void writeBack(@Mixin NodeCommand command) throws IOException {
         long changes =
                 decide(command.node(), "write-back")

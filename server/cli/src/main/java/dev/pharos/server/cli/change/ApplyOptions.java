@@ -121,6 +121,29 @@ public final class ApplyOptions {
         return report(command, made.get(), members.andThen(json -> json.message("request", made)));
     }
 
+    /** Publishes a part of the changes, because they exceed one change request. */
+    public Optional<RequestSummary> publishPart(
+            NodeCommand command,
+            Namespace namespace,
+            List<Edit> edits,
+            Map<String, String> forced,
+            String defaultNote)
+            throws IOException {
+        command.ops().requireUnprotected(namespace, REQUEST_INSTEAD);
+        Optional<RequestSummary> made =
+                command.ops().publish(namespace, note(defaultNote), edits, forced);
+        if (made.isPresent()) {
+            new RequestText(command, made.get()).printPublished();
+        }
+        return made;
+    }
+
+    /** With {@code --wait}, waits for the listeners of a part. Returns the exit code. */
+    public int awaitPart(NodeCommand command, RequestSummary part) throws IOException {
+        return waiting.finish(
+                DeliveryWait.ofRequest(command.ops(), part), command.withoutResult(), _ -> {});
+    }
+
     /**
      * Prints a change request that was created or published, and returns the exit code. With {@code
      * --wait}, also waits until the listeners have the new contents.

@@ -29,12 +29,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
@@ -52,14 +58,15 @@ public final class NodeClient {
 
     private static final int PAGE = 500;
     private static final int CONNECT_MILLIS = 3_000;
-    private static final int READ_MILLIS = 30_000;
 
-    /**
-     * The read timeout for changes. It is long because a change of thousands of configurations may
-     * wait in a queue, and then for the database.
-     */
-    private static final int CHANGE_MILLIS = 120_000;
+    /** After each such period without an answer, the client checks that the node is alive. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    /** The time after which the client gives up, even if the node is alive. */
+    private static final Duration ANSWER_MAX = Duration.ofMinutes(15);
+
+    private static final Duration HEALTH_CHECK = Duration.ofSeconds(15);
+    private static final String LIVENESS = "/v1/console/health/liveness";
     private static final String USUAL_CONTEXT = "/nacos";
     private static final String SERVER = "--server";
     private static final String ENVELOPE_START = "{\"code\":";
@@ -71,6 +78,7 @@ public final class NodeClient {
     private String token = "";
     private Optional<ClientTls> tls = Optional.empty();
     private boolean isOwnNode;
+    private Duration patience = PATIENCE;
     private Consumer<Phrase> staleWarning = _ -> {};
     private @Nullable SSLSocketFactory sockets;
 
@@ -186,6 +194,12 @@ public final class NodeClient {
         staleWarning = warning;
     }
 
+    /** Shortens the time between two checks of a slow node, for tests. */
+    NodeClient withPatience(Duration other) {
+        patience = other;
+        return this;
+    }
+
     /** Sets the certificates to use for HTTPS. */
     public NodeClient withTls(ClientTls other) {
         tls = Optional.of(other);
@@ -291,19 +305,27 @@ public final class NodeClient {
             String method, String path, Map<String, String> query, String type, byte[] body)
             throws IOException {
         HttpURLConnection connection = open(method, path + "?" + Forms.encode(query));
-        connection.setReadTimeout(CHANGE_MILLIS);
+
         connection.setRequestProperty("Content-Type", type);
         connection.setDoOutput(true);
         connection.setFixedLengthStreamingMode(body.length);
         try {
-            connection.connect();
+            whileAlive(
+                    () -> {
+                        connection.connect();
+                        return connection;
+                    });
         } catch (IOException e) {
             throw silent(e);
         }
         Response response;
         try {
-            connection.getOutputStream().write(body);
-            response = Response.of(connection.getResponseCode(), body(connection));
+            response =
+                    whileAlive(
+                            () -> {
+                                connection.getOutputStream().write(body);
+                                return Response.of(connection.getResponseCode(), body(connection));
+                            });
         } catch (IOException e) {
             throw new OutcomeUnknownException(
                     new Phrase("{node} has not answered: {reason}")
@@ -416,7 +438,7 @@ public final class NodeClient {
         }
         Response refusal;
         try {
-            if (connection.getResponseCode() == HttpURLConnection.HTTP_OK) {
+            if (whileAlive(connection::getResponseCode) == HttpURLConnection.HTTP_OK) {
                 try (InputStream body = connection.getInputStream();
                         OutputStream out = Files.newOutputStream(to)) {
                     body.transferTo(out);
@@ -446,7 +468,7 @@ public final class NodeClient {
             encrypt(encrypted, tls.get());
         }
         connection.setConnectTimeout(CONNECT_MILLIS);
-        connection.setReadTimeout(READ_MILLIS);
+        connection.setReadTimeout((int) ANSWER_MAX.plus(PATIENCE).toMillis());
         connection.setRequestMethod(method);
         connection.setRequestProperty(HttpCall.ERRORS_HEADER, HttpCall.CODED_ERRORS);
         if (!token.isEmpty()) {
@@ -473,12 +495,16 @@ public final class NodeClient {
         try {
             HttpURLConnection connection = open(method, path);
             headers.forEach(connection::setRequestProperty);
-            if (!form.isEmpty()) {
-                connection.setDoOutput(true);
-                connection.setRequestProperty("Content-Type", Forms.TYPE);
-                connection.getOutputStream().write(form.getBytes(UTF_8));
-            }
-            Response response = Response.of(connection.getResponseCode(), body(connection));
+            Response response =
+                    whileAlive(
+                            () -> {
+                                if (!form.isEmpty()) {
+                                    connection.setDoOutput(true);
+                                    connection.setRequestProperty("Content-Type", Forms.TYPE);
+                                    connection.getOutputStream().write(form.getBytes(UTF_8));
+                                }
+                                return Response.of(connection.getResponseCode(), body(connection));
+                            });
             String warning = connection.getHeaderField(DataAge.HEADER);
             if (warning != null) {
                 staleWarning.accept(
@@ -488,6 +514,61 @@ public final class NodeClient {
             return isAtRoot(response) ? ask(method, path, headers, form) : response;
         } catch (IOException e) {
             throw silent(e);
+        }
+    }
+
+    /**
+     * Runs an exchange, and waits for as long as the node shows that it is alive. A large request
+     * can take minutes, so a timeout alone cannot tell a slow node from a hanging node.
+     */
+    private <T> T whileAlive(Callable<T> exchange) throws IOException {
+        FutureTask<T> task = new FutureTask<>(exchange);
+        Thread.ofPlatform().daemon().start(task);
+        for (Duration waited = patience; ; waited = waited.plus(patience)) {
+            try {
+                return task.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (TimeoutException _) {
+                if (waited.compareTo(ANSWER_MAX) >= 0) {
+                    throw new PhrasedException(
+                            new Phrase(
+                                            "{node} is running, but has not finished the request in"
+                                                    + " {minutes} minutes (check it with pharos"
+                                                    + " doctor)")
+                                    .with("node", base)
+                                    .with("minutes", waited.toMinutes()));
+                }
+                if (!isAlive() && !task.isDone()) {
+                    throw new UnreachableException(
+                            new Phrase(
+                                            "{node} accepts connections, but answers neither the"
+                                                    + " request nor a health check (the node may be"
+                                                    + " paused or overloaded; select another"
+                                                    + " node with"
+                                                    + " {option} HOST:PORT)")
+                                    .with("node", base)
+                                    .with("option", option),
+                            null);
+                }
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof IOException failure
+                        ? failure
+                        : new IOException(e.getCause());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IOException(e);
+            }
+        }
+    }
+
+    /** Returns whether the node answers a health check, with any status. */
+    private boolean isAlive() {
+        try {
+            HttpURLConnection check = open("GET", LIVENESS);
+            check.setReadTimeout((int) HEALTH_CHECK.toMillis());
+            var _ = body(check);
+            return true;
+        } catch (IOException _) {
+            return false;
         }
     }
 
@@ -511,7 +592,7 @@ public final class NodeClient {
         }
         NodeClient client = new NodeClient(other);
         client.tls = tls;
-        if (!client.find("/v1/console/health/liveness", Map.of()).isSuccess()) {
+        if (!client.find(LIVENESS, Map.of()).isSuccess()) {
             return false;
         }
         base = other;
@@ -519,6 +600,9 @@ public final class NodeClient {
     }
 
     private IOException silent(IOException e) {
+        if (e instanceof PhrasedException) {
+            return e;
+        }
         if (e instanceof SSLException) {
             return new PhrasedException(
                     new Phrase("the TLS handshake failed with {node}: {reason}")

@@ -4,6 +4,8 @@ import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.review.Edit;
+import dev.pharos.server.api.review.RequestSummary;
 import dev.pharos.server.api.review.RollbackPlan;
 import dev.pharos.server.cli.change.ApplyOptions;
 import dev.pharos.server.cli.change.GrayWarnings;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,12 +62,19 @@ final class ConfigRollbackCli implements Callable<Integer> {
 
     @Option(
             names = "--to",
-            required = true,
             paramLabel = "TIME",
             description =
                     "Undo the changes at this time and later. Give a time of today such"
                             + " as 10:00, an age such as 30m, or ISO 8601.")
-    private String time = "";
+    private Optional<String> time = Optional.empty();
+
+    @Option(
+            names = "--to-entry",
+            paramLabel = "NUMBER",
+            description =
+                    "Instead of --to: undo the change of this history entry, and all later changes."
+                            + " No clock is involved.")
+    private Optional<Long> entry = Optional.empty();
 
     @Option(
             names = "--namespace",
@@ -100,44 +110,118 @@ final class ConfigRollbackCli implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         apply.check();
-        Instant to = TimeArgument.parse("--to", time);
-        RollbackPlan plan =
-                command.ops().read("/config/rollback", query(to)).as(RollbackPlan.class);
-        print(plan);
-        List<ConfigKey> keys =
-                plan.changes().stream()
-                        .map(one -> one.change().name().in(plan.namespaceId()))
-                        .toList();
+        Map<String, String> query = query();
+        RollbackPlan plan = plan(query);
+        Map<String, String> forced = forced(plan);
+        List<RollbackPlan> plans = new ArrayList<>();
+        List<RequestSummary> requests = new ArrayList<>();
+        while (apply.applies() && plan.remaining() > 0 && makesProgress(plan, plans)) {
+            printChanges(plan);
+            publish(plan, parts(plan), forced, requests);
+            plans.add(plan);
+            plan = plan(query);
+        }
+        RollbackPlan last = plan;
+        print(last);
+        List<List<RollbackPlan.Step>> parts =
+                plans.isEmpty() || last.changes().isEmpty() ? List.of(last.changes()) : parts(last);
+        publish(last, parts.subList(0, parts.size() - 1), forced, requests);
+        plans.add(last);
         int exit =
                 apply.make(
                         command,
-                        plan.namespaceId(),
-                        plan.changes().stream().map(RollbackPlan.Step::edit).toList(),
-                        apply.force().parameters(keys, Map.of()),
-                        "Roll back to " + iso(to),
-                        json -> write(json, plan));
-        if (apply.onlyShows() && !keys.isEmpty() && !time.contains("-") && !time.contains(":")) {
+                        last.namespaceId(),
+                        edits(parts.getLast()),
+                        forced,
+                        note(last),
+                        json -> write(json, plans, requests));
+        for (RequestSummary made : requests) {
+            exit = Math.max(exit, apply.awaitPart(command, made));
+        }
+        if (apply.onlyShows()
+                && !last.changes().isEmpty()
+                && time.filter(text -> !text.contains("-") && !text.contains(":")).isPresent()) {
             command.line(
                     new Phrase(
-                                    "an age counts from now. To restore exactly this"
-                                            + " state, use --to {time}")
-                            .with("time", iso(to)));
-        }
-        if (plan.remaining() > 0) {
-            command.note(
-                    new Phrase(
-                                    "pharos: {count} more {count:change does|changes"
-                                            + " do} not fit into one change request. After this"
-                                            + " request is published, repeat the command with"
+                                    "an age counts from now. To restore exactly this state, use"
                                             + " --to {time}")
-                            .with("count", plan.remaining())
-                            .with("time", iso(to)));
+                            .with("time", iso(last.to())));
         }
-        return exit == 0 && !isComplete(plan) ? ExitCodes.NEGATIVE : exit;
+        if (last.remaining() > 0) {
+            command.note(
+                    apply.onlyShows()
+                            ? new Phrase(
+                                            "pharos: up to {count} more changes are not shown."
+                                                    + " --apply publishes all changes, in several"
+                                                    + " change requests")
+                                    .with("count", last.remaining())
+                            : new Phrase(
+                                            "pharos: up to {count} more changes do not fit into one"
+                                                    + " change request. After this request is"
+                                                    + " published, repeat the command with"
+                                                    + " {option}")
+                                    .with("count", last.remaining())
+                                    .with(
+                                            "option",
+                                            entry.map(number -> "--to-entry " + number)
+                                                    .orElse("--to " + iso(last.to()))));
+        }
+        return exit == 0 && !isComplete(last) ? ExitCodes.NEGATIVE : exit;
+    }
+
+    private RollbackPlan plan(Map<String, String> query) throws IOException {
+        return command.ops().read("/config/rollback", query).as(RollbackPlan.class);
+    }
+
+    /** Returns false if somebody changes the configurations as fast as they are rolled back. */
+    private static boolean makesProgress(RollbackPlan plan, List<RollbackPlan> published) {
+        return !plan.changes().isEmpty()
+                && (published.isEmpty() || plan.remaining() < published.getLast().remaining());
+    }
+
+    private static List<List<RollbackPlan.Step>> parts(RollbackPlan plan) {
+        return List.copyOf(
+                plan.changes().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        RollbackPlan.Step::part, TreeMap::new, Collectors.toList()))
+                        .values());
+    }
+
+    private void publish(
+            RollbackPlan plan,
+            List<List<RollbackPlan.Step>> parts,
+            Map<String, String> forced,
+            List<RequestSummary> requests)
+            throws IOException {
+        for (List<RollbackPlan.Step> part : parts) {
+            apply.publishPart(command, plan.namespaceId(), edits(part), forced, note(plan))
+                    .ifPresent(requests::add);
+        }
+    }
+
+    private static List<Edit> edits(List<RollbackPlan.Step> steps) {
+        return steps.stream().map(RollbackPlan.Step::edit).toList();
+    }
+
+    private Map<String, String> forced(RollbackPlan plan) throws IOException {
+        return apply.force()
+                .parameters(
+                        plan.changes().stream()
+                                .map(one -> one.change().name().in(plan.namespaceId()))
+                                .toList(),
+                        Map.of());
+    }
+
+    private static String note(RollbackPlan plan) {
+        return "Roll back to " + iso(plan.to());
     }
 
     /** Refuses an empty filter, because an unset shell variable must not widen the rollback. */
-    private Map<String, String> query(Instant to) throws PhrasedException {
+    private Map<String, String> query() throws PhrasedException {
+        if (time.isPresent() == entry.isPresent()) {
+            throw new PhrasedException(new Phrase("give either --to TIME or --to-entry NUMBER"));
+        }
         if (Stream.concat(names.stream(), Stream.concat(group.stream(), user.stream()))
                 .anyMatch(one -> CommaList.parse(one).isEmpty())) {
             throw new PhrasedException(
@@ -145,8 +229,11 @@ final class ConfigRollbackCli implements Callable<Integer> {
                             "nothing was changed: --group, --user and the data IDs must"
                                     + " not be empty"));
         }
-        Map<String, String> query =
-                new TreeMap<>(Map.of("namespaceId", namespace, "to", to.toString()));
+        Map<String, String> query = new TreeMap<>(Map.of("namespaceId", namespace));
+        if (time.isPresent()) {
+            query.put("to", TimeArgument.parse("--to", time.get()).toString());
+        }
+        entry.ifPresent(number -> query.put("toEntry", number.toString()));
         group.ifPresent(name -> query.put("groupName", name));
         user.ifPresent(name -> query.put("user", name));
         if (!names.isEmpty()) {
@@ -159,7 +246,7 @@ final class ConfigRollbackCli implements Callable<Integer> {
         return plan.unknown().isEmpty() && plan.remaining() == 0 && !plan.mayLackDeleted();
     }
 
-    private void print(RollbackPlan plan) {
+    private void printChanges(RollbackPlan plan) {
         for (RollbackPlan.Step step :
                 command.json() ? List.<RollbackPlan.Step>of() : plan.changes()) {
             command.line(
@@ -197,6 +284,10 @@ final class ConfigRollbackCli implements Callable<Integer> {
                                 .with("added", count(plan, "new"))
                                 .with("changed", count(plan, "changed"))
                                 .with("removed", count(plan, "removed")));
+    }
+
+    private void print(RollbackPlan plan) {
+        printChanges(plan);
         if (namespace.isEmpty() && plan.changes().isEmpty()) {
             command.note(
                     new Phrase(
@@ -292,13 +383,20 @@ final class ConfigRollbackCli implements Callable<Integer> {
         return step.change().after().isEmpty() ? "removed" : "changed";
     }
 
-    private void write(JsonWriter json, RollbackPlan plan) {
+    /** Writes the changes of all parts. The last plan has all doubts that remain. */
+    private void write(JsonWriter json, List<RollbackPlan> parts, List<RequestSummary> earlier) {
+        RollbackPlan plan = parts.getLast();
+        List<RollbackPlan.Step> changes =
+                parts.stream().flatMap(part -> part.changes().stream()).toList();
+        if (!earlier.isEmpty()) {
+            json.message("earlierRequests", earlier);
+        }
         json.text("namespaceId", plan.namespaceId().id())
                 .text("to", plan.to().toString())
-                .flag("same", plan.changes().isEmpty() && isComplete(plan))
+                .flag("same", changes.isEmpty() && isComplete(plan))
                 .objects(
                         "changes",
-                        plan.changes(),
+                        changes,
                         (to, one) ->
                                 to.text("groupName", one.change().name().groupName())
                                         .text("dataId", one.change().name().dataId())

@@ -28,6 +28,17 @@ public class OutputFormat {
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
+    private boolean hasResult = true;
+
+    /** Returns a format for an intermediate step, because a command prints only one JSON object. */
+    public OutputFormat withoutResult() {
+        OutputFormat step = new OutputFormat();
+        step.spec = spec;
+        step.json = json;
+        step.hasResult = false;
+        return step;
+    }
+
     public boolean json() {
         return json;
     }
@@ -87,7 +98,7 @@ public class OutputFormat {
 
     /** Prints the result as a JSON object if {@code --json} is given. */
     public void result(Consumer<JsonWriter> members) {
-        if (json) {
+        if (json && hasResult) {
             out().println(new String(JsonWriter.object(members), UTF_8));
         }
     }

@@ -188,9 +188,10 @@ final class ConfigRollbackCliTest {
         for (int i = 0; i < 8; i++) {
             at.publish("large", "g", "c" + i, large + "bad");
         }
-        assertThat(back("large", time, " --apply --brief").exits(1).err())
-                .contains("2 more changes do not fit");
-        back("large", time, " --apply --brief").exits(0);
+        assertThat(back("large", time, " --brief").exits(1).err()).contains("up to 2 more changes");
+        JsonObject done = back("large", time, " --apply --brief --wait --json").exits(0).json();
+        assertThat(done.objects("changes")).hasSize(8);
+        assertThat(done.objects("earlierRequests")).hasSize(1);
         back("large", time, " --brief").exits(0);
     }
 
@@ -206,6 +207,39 @@ final class ConfigRollbackCliTest {
                 .contains("audit/g/later", "audit/g/earlier");
         assertThat(at.as("admin", "audit --until 1h").exits(0).out()).doesNotContain("audit/g/");
         at.as("admin", "audit --since soon").exits(2);
+    }
+
+    @Test
+    void saysThatAListingOfAPeriodIsCut() throws IOException {
+        Instant time = mark();
+        for (int i = 0; i < 60; i++) {
+            at.publish("cut", "g", "c" + i, "1");
+        }
+
+        assertThat(at.as("admin", "audit --since %", time).exits(0).out()).contains("cut/g/c0");
+        assertThat(at.as("admin", "audit --last 59 --since %", time).exits(1).err())
+                .contains("incomplete", "--last 60");
+        assertThat(at.as("admin", "audit --since 90d").exits(1).err())
+                .contains("does not reach back");
+    }
+
+    @Test
+    void goesBackToAnEntryOfTheAuditTrail() throws IOException {
+        at.publish("entry", "g", "a", "1");
+        at.publish("entry", "g", "a", "2");
+        long entry =
+                at.as("admin", "audit --last 1 --json")
+                        .exits(0)
+                        .json()
+                        .objects("changes")
+                        .getFirst()
+                        .number("entry", 0);
+        at.publish("entry", "g", "a", "3");
+
+        at.as("ann", "config rollback --namespace entry --apply --to-entry %", entry).exits(0);
+        assertThat(fields("entry", "a")).startsWith("1");
+        at.as("ann", "config rollback --namespace entry --to-entry 999999").exits(1);
+        at.as("ann", "config rollback --namespace entry").exits(2);
     }
 
     /** Returns a time after all changes so far, and before all later changes. */

@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Declaration;
 import dev.pharos.core.command.FeatureLevel;
@@ -92,7 +93,11 @@ final class CommandBatchCodecLaws {
                 random -> {
                     Command<?> command = new RandomCommands(random).any();
                     int level = command.declaration().level().number();
-                    int released = releasedLevel(command);
+                    // An audit entry waits for no member, because no member can be that old.
+                    int released =
+                            command instanceof AccessCommand.RecordChange
+                                    ? 1
+                                    : releasedLevel(command);
                     assertThat(level).as("level of %s", command.getClass()).isEqualTo(released);
                     assertThat(level)
                             .as("FeatureLevel.CURRENT")

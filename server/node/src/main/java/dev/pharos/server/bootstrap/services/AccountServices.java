@@ -17,6 +17,7 @@ import dev.pharos.server.service.account.TokenVerifier;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.state.LevelGate;
+import java.time.Duration;
 
 /** The application services for logins and permissions. */
 public record AccountServices(
@@ -34,14 +35,15 @@ public record AccountServices(
             CommandLog log,
             LevelGate gate,
             SessionTokens.Settings settings,
-            PasswordHasher hasher) {
+            PasswordHasher hasher,
+            Duration historyRetention) {
         AccountLog accountLog = new AccountLog(runtime, log, gate);
         var missingRights = new MissingRightsLog(runtime::millis);
         var refusals = new RefusalLog(runtime);
         AccessControl access =
                 new AccessControl(
                         accountLog::view,
-                        new AuditRecorder(runtime, log, gate),
+                        new AuditRecorder(runtime, log),
                         missingRights,
                         refusals::add);
         var sessions = new SessionTokens(accountLog, settings);
@@ -57,6 +59,8 @@ public record AccountServices(
                 refusals,
                 new AccountService(accountLog, access, logins),
                 new AuditService(
+                        runtime,
+                        historyRetention,
                         accountLog,
                         gate.state().configs(),
                         access,

@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap.services;
 
-import dev.pharos.core.access.Restores;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.config.ContentMapping;
 import dev.pharos.core.hold.HoldState;
@@ -51,8 +50,7 @@ import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 
 /** The application services that all client APIs share. */
 public record NodeServices(
@@ -84,7 +82,13 @@ public record NodeServices(
         CommandLog durable = log.services();
 
         AccountServices accounts =
-                AccountServices.of(runtime, durable, gate, components.auth().tokens(), hasher);
+                AccountServices.of(
+                        runtime,
+                        durable,
+                        gate,
+                        components.auth().tokens(),
+                        hasher,
+                        components.retention().history());
         AccessControl access = accounts.access();
         NamingStateMachine naming = stateMachines.naming();
         ConfigStateMachine configState = stateMachines.configs();
@@ -153,19 +157,18 @@ public record NodeServices(
                                 configService.history(),
                                 components.retention().history(),
                                 components.retention().versions(),
-                                () -> beginnings(held, accounts)),
+                                () -> began(held.store())),
                         log.database().isPresent()),
                 memory);
     }
 
-    /** Returns the times at which the store has begun with empty or restored data. */
-    private static List<Long> beginnings(HeldConfigs held, AccountServices accounts) {
-        List<Long> times = new ArrayList<>(Restores.times(accounts.audit().accounts().view()));
-        long beganMillis = held.store().beganMillis();
-        if (beganMillis != StoreKnowledge.ESTABLISHED && beganMillis != StoreKnowledge.INTACT) {
-            times.add(beganMillis);
-        }
-        return times;
+    /** Returns the time at which the store began with empty or restored data. */
+    private static Optional<Long> began(StoreKnowledge store) {
+        return Optional.of(store.beganMillis())
+                .filter(
+                        millis ->
+                                millis != StoreKnowledge.ESTABLISHED
+                                        && millis != StoreKnowledge.INTACT);
     }
 
     public McpService mcpServers() {

@@ -76,7 +76,8 @@ public record DatabaseStorage(
             }
             Optional<PendingRestore> restore = PendingRestore.read(folder);
             if (restore.isPresent()) {
-                restore.get().completeWithoutDatabase();
+                restore.get().requireAccounts();
+                return () -> new RestoredStorage(disk.open(), restore.get());
             }
             return disk;
         }

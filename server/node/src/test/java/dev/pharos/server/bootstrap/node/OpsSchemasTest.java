@@ -197,18 +197,22 @@ final class OpsSchemasTest {
                         "ConfigBatchListenRequest",
                         """
                         {"listen": true, "configListenContexts":
-                          [{"group": "G", "dataId": "app.yaml", "md5": "old"}]}""",
+                          [{"group": "G", "dataId": "app.yaml", "md5": "old"}]}\
+                        """,
                         "InstanceRequest",
                         """
                         {"type": "registerInstance", "groupName": "DEFAULT_GROUP",
-                         "serviceName": "shop", "instance": {"ip": "127.0.0.1", "port": 1}}""",
+                         "serviceName": "shop", "instance": {"ip": "127.0.0.1", "port": 1}}\
+                        """,
                         "SubscribeServiceRequest",
                         """
-                        {"subscribe": true, "groupName": "DEFAULT_GROUP", "serviceName": "db"}""",
+                        {"subscribe": true, "groupName": "DEFAULT_GROUP", "serviceName": "db"}\
+                        """,
                         "LockOperationRequest",
                         """
                         {"lockOperationEnum": "ACQUIRE", "lockInstance":
-                          {"key": "job", "lockType": "NACOS_LOCK", "expiredTime": 600000}}""")
+                          {"key": "job", "lockType": "NACOS_LOCK", "expiredTime": 600000}}\
+                        """)
                 .forEach(
                         (type, json) ->
                                 assertThat(RpcProbe.json(client.ask(type, json)))
@@ -311,7 +315,8 @@ final class OpsSchemasTest {
         String edits =
                 """
                 {"note": "n", "changes": [{"groupName": "G", "dataId": "app.yaml", "content": "b"},
-                  {"dataId": "broken.json", "type": "json", "content": "{"}]}""";
+                  {"dataId": "broken.json", "type": "json", "content": "{"}]}\
+                """;
         JsonObject created = callWithJson("POST /request", "namespaceId=dev&force=true", edits);
         String id = "id=" + at(created, "data").text("id", "");
         call("POST /request/comment", id + "&text=why&place=G/app.yaml:1");
@@ -395,6 +400,7 @@ final class OpsSchemasTest {
         call("GET /overview/changes", "");
         call("POST /user/import", "username=moved&passwordHash=$2a$10$" + "a".repeat(53));
         call("GET /audit", "");
+        call("GET /audit", "since=2001-01-01T00:00:00Z");
         open("GET /events");
     }
 

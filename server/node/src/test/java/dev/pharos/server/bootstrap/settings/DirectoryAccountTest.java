@@ -14,6 +14,7 @@ import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.service.account.LoginService;
+import dev.pharos.server.service.retention.RetentionJob;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.MemberLevels;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -53,7 +54,8 @@ final class DirectoryAccountTest {
                                     log,
                                     gate,
                                     components.auth().tokens(),
-                                    new PasswordHasher())
+                                    new PasswordHasher(),
+                                    RetentionJob.Retention.STANDARD.history())
                             .logins();
             for (String name : List.of("ann", "LDAP_ann")) {
                 log.append(new CreateUser(name, placeholder, new Author("", ""), 0))

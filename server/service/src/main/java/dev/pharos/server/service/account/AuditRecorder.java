@@ -2,7 +2,6 @@ package dev.pharos.server.service.account;
 
 import dev.pharos.core.access.AccessCommand.RecordChange;
 import dev.pharos.core.access.AuditEntry;
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.model.Fault;
@@ -15,7 +14,6 @@ import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.log.CommandLog;
-import dev.pharos.server.state.LevelGate;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
@@ -51,7 +49,6 @@ public final class AuditRecorder implements AuditTrail {
 
     private final NodeRuntime runtime;
     private final CommandLog log;
-    private final LevelGate gate;
 
     /** The entries that this node is still appending. */
     private final Map<RecordChange, Pending> pending = new ConcurrentHashMap<>();
@@ -62,10 +59,9 @@ public final class AuditRecorder implements AuditTrail {
      */
     private final Set<RecordChange> newest = new HashSet<>();
 
-    public AuditRecorder(NodeRuntime runtime, CommandLog log, LevelGate gate) {
+    public AuditRecorder(NodeRuntime runtime, CommandLog log) {
         this.runtime = runtime;
         this.log = log;
-        this.gate = gate;
     }
 
     @Override
@@ -100,11 +96,7 @@ public final class AuditRecorder implements AuditTrail {
         if (known == null) {
             fresh.append(true);
         }
-        // Until all members can read entries, the caller does not wait. Otherwise nobody could
-        // change anything during an upgrade from a release without an audit trail.
-        return gate.refusal(FeatureLevel.ACCOUNTS).isPresent()
-                ? CompletableFuture.completedStage(null)
-                : (known == null ? fresh : known).reply;
+        return (known == null ? fresh : known).reply;
     }
 
     /** An entry that is not known to be stored. Its attempts go on after its reply has failed. */

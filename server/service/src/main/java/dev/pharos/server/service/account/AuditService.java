@@ -8,9 +8,11 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.Page;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.ConfigStateMachine;
-import dev.pharos.server.state.WholeHistory;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -22,29 +24,26 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Shows who changed what, and when. Changes of configurations come from the configuration history,
  * and all other changes come from the audit trail. Both sources are the same on all nodes.
  *
- * <p>At most the last {@value #SHOWN_MAX} changes are shown. The class is thread-safe. Each call
- * scans both sources, so it can be slow.
+ * <p>A listing says which changes it may lack. The class is thread-safe. Each call scans both
+ * sources, so it can be slow.
+ *
+ * @param retention the age at which history rows are removed
  */
 public record AuditService(
+        NodeRuntime runtime,
+        Duration retention,
         AccountLog accounts,
         ConfigStateMachine configs,
         AccessControl access,
         SettingChanges settings) {
-    private static final int SHOWN_MAX = 5_000;
-
-    /** The number of rows that a search by time takes from the archive. */
-    private static final int ARCHIVED_MAX = 50_000;
-
-    /** The archive is read this far beyond the times of a filter, so that no action is cut. */
-    private static final long MARGIN_MILLIS = 10_000;
 
     /**
      * Orders the changes of one source by the number in their id. Their times cannot give the
@@ -96,8 +95,26 @@ public record AuditService(
      * The configuration whose main version has changed.
      *
      * @param began the time of the first write. A change of a skill can take several writes.
+     * @param entry the number of the history entry of the first write
      */
-    public record ChangedConfig(@JsonUnwrapped ConfigKey key, Instant began) {}
+    public record ChangedConfig(@JsonUnwrapped ConfigKey key, Instant began, long entry) {}
+
+    /**
+     * One page of the changes, newest first.
+     *
+     * @param missing the reasons why changes may be missing. It is empty if the list is complete.
+     */
+    @JsonTypeName("AuditPage")
+    public record Listing(
+            long totalCount,
+            long pageNumber,
+            long pagesAvailable,
+            List<Change> pageItems,
+            List<Missing> missing) {}
+
+    /** A reason why changes may be missing from a list. */
+    @JsonTypeName("AuditGap")
+    public record Missing(Phrase reason) {}
 
     /**
      * Selects changes by their time.
@@ -125,9 +142,7 @@ public record AuditService(
     public record Filter(String user, String text, String subject, Period period) {
 
         private boolean selects(Change change) {
-            return period.contains(change.at())
-                    && contains(
-                            change.user() + " " + change.ip() + " " + change.connectionIp(), user)
+            return contains(change.user() + " " + change.ip() + " " + change.connectionIp(), user)
                     && contains(change.change(), text);
         }
 
@@ -140,19 +155,65 @@ public record AuditService(
     }
 
     /**
-     * Returns the latest changes that match a filter, newest first. Throws a {@code Denied} fault
-     * unless the caller is an administrator.
+     * Returns a page of the changes that match a filter. Throws a {@code Denied} fault unless the
+     * caller is an administrator.
      */
-    public List<Change> changes(Caller caller, Filter filter) {
+    public Listing changes(Caller caller, Filter filter, Page.Request request) {
         access.requireAdmin(caller, new Phrase("the audit trail"));
+        Period period = filter.period();
+        boolean hasConfigs = !filter.subject().equals("others");
+        boolean hasOthers = !filter.subject().equals("configs");
+        var history = new AuditedHistory(this, period);
+        Stream<Change> ofConfigs = hasConfigs ? configChanges(history) : Stream.empty();
+        Stream<Change> others = hasOthers ? trailChanges(period) : Stream.empty();
+        List<Change> all = mergeByTime(newest(ofConfigs, filter), newest(others, filter));
+        Page<Change> page = Page.of(all, request);
 
-        Stream<Change> ofConfigs =
-                filter.subject().equals("others") ? Stream.empty() : configChanges(filter.period());
-        Stream<Change> others =
-                filter.subject().equals("configs")
-                        ? Stream.empty()
-                        : entries().map(AuditService::change);
-        return mergeByTime(newest(ofConfigs, filter), newest(others, filter));
+        // Without a first time, the list promises the changes back to its oldest change.
+        Optional<Instant> since =
+                period.since()
+                        .or(
+                                () ->
+                                        all.stream()
+                                                .limit(request.end())
+                                                .map(Change::at)
+                                                .min(Comparator.naturalOrder()));
+        List<Phrase> missing = new ArrayList<>();
+        if (hasConfigs) {
+            missing.addAll(history.missing(since, all.size() < request.end()));
+        }
+        if (hasOthers) {
+            missingInTrail(
+                            period.since().isEmpty() && all.size() < request.end()
+                                    ? Optional.empty()
+                                    : since)
+                    .ifPresent(missing::add);
+        }
+        return new Listing(
+                page.total(),
+                page.number(),
+                page.pages(),
+                page.items(),
+                missing.stream().map(Missing::new).toList());
+    }
+
+    private Optional<Phrase> missingInTrail(Optional<Instant> since) {
+        return accounts.view().audit().values().stream()
+                .findFirst()
+                .filter(oldest -> oldest.number() > 1)
+                .map(oldest -> Instant.ofEpochMilli(oldest.atMillis()))
+                .filter(oldest -> since.filter(oldest::isBefore).isEmpty())
+                .map(
+                        oldest ->
+                                new Phrase(
+                                                "the audit trail has dropped its entries before"
+                                                        + " {time}, which are not about"
+                                                        + " configurations")
+                                        .with("time", oldest.truncatedTo(ChronoUnit.SECONDS)));
+    }
+
+    private Stream<Change> trailChanges(Period period) {
+        return entries().map(AuditService::change).filter(change -> period.contains(change.at()));
     }
 
     /** Returns the entries of the trail, without the repetitions of {@link AuditRecorder}. */
@@ -166,44 +227,16 @@ public record AuditService(
                                                 0, one.atMillis(), one.author(), one.change())));
     }
 
-    private Stream<Change> configChanges(Period period) {
+    private Stream<Change> configChanges(AuditedHistory history) {
         Map<HistoryRow, String> changed = settings.recent();
-        return HistoryAction.of(rows(period)).map(action -> change(action, changed));
+        return history.actions().map(action -> change(action, changed));
     }
 
-    /** Returns the rows in memory. A search by time also gets the older rows of a database. */
-    private Stream<HistoryRow> rows(Period period) {
-        if (configs.historyArchive().isEmpty() || period.equals(Period.ALWAYS)) {
-            return configs.historyRows();
-        }
-        Deque<HistoryRow> rows = new ArrayDeque<>();
-        WholeHistory.of(configs)
-                .scan(
-                        period.since().map(time -> time.toEpochMilli() - MARGIN_MILLIS).orElse(0L),
-                        period.until()
-                                .map(time -> time.toEpochMilli() + MARGIN_MILLIS)
-                                .orElse(Long.MAX_VALUE),
-                        row -> {
-                            rows.add(row);
-                            if (rows.size() > ARCHIVED_MAX) {
-                                rows.removeFirst();
-                            }
-                        });
-        return rows.stream();
-    }
-
-    /** Returns the latest changes of one source that match the filter, newest first. */
+    /** Returns the changes of one source that match the filter, newest first. */
     private static Deque<Change> newest(Stream<Change> source, Filter filter) {
-        PriorityQueue<Change> newest = new PriorityQueue<>(BY_NUMBER);
-        source.filter(filter::selects)
-                .forEach(
-                        change -> {
-                            newest.add(change);
-                            if (newest.size() > SHOWN_MAX) {
-                                newest.remove();
-                            }
-                        });
-        return new ArrayDeque<>(newest.stream().sorted(BY_NUMBER.reversed()).toList());
+        return source.filter(filter::selects)
+                .sorted(BY_NUMBER.reversed())
+                .collect(Collectors.toCollection(ArrayDeque::new));
     }
 
     /** Merges two sources, newest first. The order within each source is kept. */
@@ -215,7 +248,7 @@ public record AuditService(
         }
         merged.addAll(first);
         merged.addAll(second);
-        return merged.stream().limit(SHOWN_MAX).toList();
+        return merged;
     }
 
     private static Change change(AuditEntry entry) {
@@ -238,7 +271,8 @@ public record AuditService(
                                 new ChangedConfig(
                                         row.key(),
                                         Instant.ofEpochMilli(
-                                                action.rows().getLast().changed().atMillis())))
+                                                action.rows().getLast().changed().atMillis()),
+                                        action.rows().getLast().number()))
                         .filter(_ -> row.gray().isEmpty()));
     }
 }

@@ -18,7 +18,6 @@ import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.WholeHistory;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -249,11 +248,10 @@ public record ConfigHistoryService(
     }
 
     /**
-     * Removes history rows that are older than {@code kept}. If a configuration has more than
-     * {@code keepMax} rows, its oldest rows are removed too.
+     * Removes history rows that are older than a time. If a configuration has more than {@code
+     * keepMax} rows, its oldest rows are removed too.
      */
-    public CompletionStage<Void> purge(Duration kept, int keepMax) {
-        long now = runtime.millis();
-        return log.append(new PurgeHistory(now - kept.toMillis(), keepMax, now));
+    public CompletionStage<Void> purge(long beforeMillis, int keepMax) {
+        return log.append(new PurgeHistory(beforeMillis, keepMax, runtime.millis()));
     }
 }

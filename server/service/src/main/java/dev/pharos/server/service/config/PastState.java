@@ -28,6 +28,7 @@ public sealed interface PastState {
         SQL,
         OLD_TABLES,
         SAME_SECOND,
+        CLOCK,
         UNREADABLE,
         REFUSED
     }

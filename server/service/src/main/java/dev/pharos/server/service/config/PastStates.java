@@ -6,11 +6,11 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.HistoryCut;
 import dev.pharos.server.state.WholeHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,22 +24,29 @@ import java.util.function.Supplier;
  *
  * @param retention the age at which history rows are removed
  * @param versionsMax the number of rows that a data folder keeps for each configuration
- * @param beginnings returns the times at which the store has begun with empty or restored data
+ * @param began returns the time at which the store began, if that is known
  */
 public record PastStates(
         ConfigHistoryService history,
         Duration retention,
         int versionsMax,
-        Supplier<List<Long>> beginnings) {
+        Supplier<Optional<Long>> began) {
 
     /**
      * One configuration at the former time.
      *
      * @param users the users who have changed the configuration since that time
      * @param owner the skill, prompt, MCP server or agent that the configuration is a part of
+     * @param doubt the reason why an earlier change may belong to the rollback too
+     * @param undoesEarlierTime whether a clock has dated the first undone change before that time
      */
     public record Past(
-            ConfigKey key, PastState state, List<String> users, Optional<InternalConfig> owner) {}
+            ConfigKey key,
+            PastState state,
+            List<String> users,
+            Optional<InternalConfig> owner,
+            Optional<PastState.Unknown> doubt,
+            boolean undoesEarlierTime) {}
 
     /**
      * The configurations that exist or have a history, sorted by key.
@@ -49,40 +56,44 @@ public record PastStates(
     public record Found(List<Past> configs, Optional<PastState.Unknown> gap) {}
 
     /**
-     * Returns the states just before a time.
+     * Returns the states at a cut.
      *
      * @param only the configurations to read, or an empty list for the whole namespace
      */
-    public Found before(long atMillis, Namespace namespace, List<ConfigKey> only) {
+    public Found before(HistoryCut cut, Namespace namespace, List<ConfigKey> only) {
         ConfigStateMachine stored = history.stateMachine();
         stored.requireCaughtUp();
         // The current versions come first, so that a concurrent change is found among the rows.
         SortedMap<ConfigKey, Timeline> timelines = new TreeMap<>();
         for (Configuration config : stored.formal(namespace).byId().values()) {
             if (only.isEmpty() || only.contains(config.key())) {
-                timelines.put(config.key(), new Timeline(atMillis, Optional.of(config)));
+                timelines.put(config.key(), new Timeline(cut, Optional.of(config)));
             }
         }
-        LongSummaryStatistics times = new LongSummaryStatistics();
         Consumer<HistoryRow> add =
-                row -> {
-                    times.accept(row.changed().atMillis());
-                    timelines
-                            .computeIfAbsent(
-                                    row.key(), _ -> new Timeline(atMillis, Optional.empty()))
-                            .add(row);
-                };
+                row ->
+                        timelines
+                                .computeIfAbsent(
+                                        row.key(), _ -> new Timeline(cut, Optional.empty()))
+                                .add(row);
         WholeHistory whole = WholeHistory.of(stored);
         if (only.isEmpty()) {
             whole.scan(namespace, add);
         } else {
             only.forEach(key -> whole.scan(key, add));
         }
-        HistoryReach reach = HistoryReach.of(this, times.getMin());
+        HistoryReach reach = HistoryReach.of(this, cut);
         List<Past> configs = new ArrayList<>();
         timelines.forEach(
                 (key, one) ->
-                        configs.add(new Past(key, one.state(reach), one.users(), one.owner())));
-        return new Found(configs, reach.gapSince(atMillis));
+                        configs.add(
+                                new Past(
+                                        key,
+                                        one.state(reach),
+                                        one.users(),
+                                        one.owner(),
+                                        one.doubt(stored.lateRows()),
+                                        one.undoesEarlierTime())));
+        return new Found(configs, reach.gap());
     }
 }

@@ -7,24 +7,26 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.config.PastState.Cause;
 import dev.pharos.server.service.config.PastState.Unknown;
 import dev.pharos.server.service.layout.InternalConfig;
+import dev.pharos.server.state.HistoryCut;
+import dev.pharos.server.state.LateRows;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Finds the state of one configuration just before a point in time. It reads the history rows one
- * by one, and keeps only the rows next to that time. Not thread-safe.
+ * Finds the state of one configuration at a cut in the history. It reads the history rows one by
+ * one, and keeps only the rows next to the cut. Not thread-safe.
  *
- * <p>The first row since that time holds the replaced version, and says when that version was
- * published. If the version was published before the time, it is the answer. Otherwise a change is
- * missing from the history, and the state is unknown.
+ * <p>The first row after the cut holds the replaced version, and says when that version was
+ * published. If the history lacks that publication although it is newer than the cut, the state is
+ * unknown.
  */
 final class Timeline {
 
     private static final long SECOND_MILLIS = 1_000;
 
-    private final long atMillis;
+    private final HistoryCut cut;
     private final Optional<Configuration> current;
     private final SortedSet<String> users = new TreeSet<>();
     private Optional<HistoryRow> lastBefore = Optional.empty();
@@ -33,35 +35,32 @@ final class Timeline {
     /** The number of rows, including the rows of gray releases. */
     private int rows;
 
-    /** Whether any row is older than the time. Rows are removed oldest first. */
+    /** Whether any row lies before the cut. Rows are removed oldest first. */
     private boolean reachesBack;
 
     /** Starts with the current version, in its stored form. */
-    Timeline(long atMillis, Optional<Configuration> current) {
-        this.atMillis = atMillis;
+    Timeline(HistoryCut cut, Optional<Configuration> current) {
+        this.cut = cut;
         this.current = current;
     }
 
     /** Adds the next row. The rows must come oldest first. */
     void add(HistoryRow row) {
         rows++;
-        boolean isBefore = row.changed().atMillis() < atMillis;
+        boolean isBefore = cut.isAfter(row);
         reachesBack |= isBefore;
         if (row.gray().isPresent()) {
             return;
         }
         if (isBefore) {
-            // The clocks of the nodes can differ, so the order of the rows decides.
             lastBefore = Optional.of(row);
-            firstSince = Optional.empty();
-            users.clear();
         } else {
             firstSince = firstSince.or(() -> Optional.of(row));
             users.add(row.changed().author().user());
         }
     }
 
-    /** Returns the users who have changed the main version since the time. */
+    /** Returns the users who have changed the main version after the cut. */
     List<String> users() {
         return List.copyOf(users);
     }
@@ -74,12 +73,52 @@ final class Timeline {
                 .or(() -> current.flatMap(InternalConfig::of));
     }
 
+    /** Returns a doubt if the last change before the cut may have happened after the given time. */
+    Optional<Unknown> doubt(LateRows late) {
+        return lastBefore
+                .filter(row -> cut.isByTime() && late.latestMillis(row) >= cut.millis())
+                .map(
+                        row ->
+                                new Unknown(
+                                        Cause.CLOCK,
+                                        new Phrase(
+                                                        "the clocks disagree on whether its history"
+                                                                + " entry {entry} is older"
+                                                                + " than that"
+                                                                + " time, and the rollback"
+                                                                + " keeps that"
+                                                                + " change. To undo it too, use"
+                                                                + " --to-entry {entry}")
+                                                .with("entry", row.number())));
+    }
+
+    /** Returns whether the rollback undoes a change whose time is clearly earlier than the cut. */
+    boolean undoesEarlierTime() {
+        return cut.isByTime()
+                && firstSince
+                        .filter(
+                                row ->
+                                        row.changed().atMillis()
+                                                < cut.millis() - HistoryCut.SIMULTANEOUS_MILLIS)
+                        .isPresent();
+    }
+
     PastState state(HistoryReach reach) {
-        Optional<Unknown> loss = reach.lossAt(atMillis);
-        if (loss.isPresent()) {
-            return loss.get();
+        Optional<Unknown> unknown =
+                reach.unknown()
+                        .or(
+                                () ->
+                                        firstSince
+                                                .filter(
+                                                        row ->
+                                                                row.changed().atMillis()
+                                                                        > cut.millis())
+                                                .flatMap(reach::lossOf));
+        if (unknown.isPresent()) {
+            return unknown.get();
         }
-        if (reach.hasArchive() && lastBefore.filter(this::isInSameSecond).isPresent()) {
+        Optional<HistoryRow> last = lastBefore.filter(_ -> cut.isByTime());
+        if (reach.hasArchive() && last.filter(this::isInSameSecond).isPresent()) {
             return new Unknown(
                     Cause.SAME_SECOND,
                     new Phrase(
@@ -113,7 +152,9 @@ final class Timeline {
      */
     private boolean isInSameSecond(HistoryRow row) {
         long stamp = row.changed().atMillis();
-        return stamp % SECOND_MILLIS == 0 && atMillis + 1 < stamp + SECOND_MILLIS;
+        return stamp % SECOND_MILLIS == 0
+                && stamp < cut.millis()
+                && cut.millis() + 1 < stamp + SECOND_MILLIS;
     }
 
     /** Returns the answer, unless the configuration has disappeared without a row. */
@@ -124,14 +165,17 @@ final class Timeline {
     }
 
     /**
-     * Returns the answer if a version was already published at the time.
+     * Returns the answer if a version was already published at the cut.
      *
      * @param publishedMillis the time of its publication, or 0 if a row of Nacos does not say it
      */
     private PastState ifPublishedBefore(
             HistoryReach reach, long publishedMillis, String md5, PastState answer) {
-        if (publishedMillis >= atMillis) {
-            return reachesBack ? HistoryReach.bySql() : reach.missing(publishedMillis, rows);
+        if (publishedMillis >= cut.millis()
+                && lastBefore
+                        .filter(row -> publishedMillis <= row.changed().atMillis())
+                        .isEmpty()) {
+            return reachesBack ? HistoryReach.bySql() : reach.missing(rows);
         }
         if (lastBefore.filter(row -> isContradicted(row, publishedMillis, md5)).isPresent()) {
             return HistoryReach.bySql();
@@ -152,7 +196,7 @@ final class Timeline {
     }
 
     private PastState unlessGap(HistoryReach reach, PastState answer) {
-        Optional<Unknown> gap = reachesBack ? Optional.empty() : reach.gapSince(atMillis, rows);
+        Optional<Unknown> gap = reachesBack ? Optional.empty() : reach.gap(rows);
         return gap.isPresent() ? gap.get() : answer;
     }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.server.service.overview;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.pharos.core.config.HistoryGap;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.NodeId;
@@ -119,6 +120,7 @@ public record TrendService(
 
         Map<Long, Long> publications = new HashMap<>();
         configs.historyRows()
+                .filter(HistoryGap::isChange)
                 .filter(row -> minuteOf(row) >= firstMinute && mayRead(caller, row))
                 .forEach(row -> publications.merge(minuteOf(row), 1L, Long::sum));
         boolean isAdmin = access.isAdmin(caller);
@@ -152,7 +154,9 @@ public record TrendService(
 
     public RecentChanges changes(Caller caller) {
         TreeMap<Long, RecentChange> latest = new TreeMap<>();
-        configs.historyRows().forEach(row -> keepIfRecent(latest, caller, row));
+        configs.historyRows()
+                .filter(HistoryGap::isChange)
+                .forEach(row -> keepIfRecent(latest, caller, row));
 
         here.record(); // counts the instances now
         List<InstanceLosses.Loss> lost =

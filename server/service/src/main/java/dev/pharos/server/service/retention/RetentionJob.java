@@ -1,9 +1,15 @@
 package dev.pharos.server.service.retention;
 
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.namespace.NamespaceService;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.store.HistoryArchive;
+import dev.pharos.server.spi.store.HistoryArchive.Span;
+import dev.pharos.server.state.ConfigStateMachine;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -33,14 +39,44 @@ public record RetentionJob(
     }
 
     public void start() {
-        runtime.every(INTERVAL, runtime.tasks(), this::run);
+        HistoryAge age = new HistoryAge(retention.history());
+        runtime.every(INTERVAL, runtime.tasks(), () -> run(age));
     }
 
-    private void run() {
+    private void run(HistoryAge age) {
+        ConfigStateMachine stored = configs.history().stateMachine();
+        // Every node measures, because any node can become the leader.
+        age.observe(
+                runtime.steadyMillis(),
+                stored.historyRows().mapToLong(HistoryRow::number).max().orElse(0));
         if (!leads.getAsBoolean()) {
             return;
         }
-        var _ = configs.history().purge(retention.history(), retention.versions());
+        // The wall clock can only keep rows. It protects the numbers that a dump has made free
+        // again.
+        long before =
+                Math.min(
+                        age.removableBefore(spans(stored)),
+                        runtime.millis() - retention.history().toMillis());
+        var _ = configs.history().purge(Math.max(before, 0), retention.versions());
         namespaces.removeEmptied();
+    }
+
+    private static List<Span> spans(ConfigStateMachine stored) {
+        try {
+            return stored.historyArchive()
+                    .map(HistoryArchive::spans)
+                    .orElseGet(
+                            () ->
+                                    stored.historyRows()
+                                            .map(
+                                                    row ->
+                                                            new Span(
+                                                                    row.number(),
+                                                                    row.changed().atMillis()))
+                                            .toList());
+        } catch (FaultException _) {
+            return List.of(); // A finding reports that the database is unavailable.
+        }
     }
 }

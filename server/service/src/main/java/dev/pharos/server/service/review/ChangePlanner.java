@@ -12,7 +12,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ConfigChange;
 import dev.pharos.core.review.ConfigChange.Version;
 import dev.pharos.server.service.config.ConfigService;
-import dev.pharos.server.service.config.ConfigVersionService;
+import dev.pharos.server.service.config.FormerVersions;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigTypes;
 import dev.pharos.server.service.config.edit.EditRules;
@@ -70,6 +70,16 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
      *     changes or replace them.
      */
     public List<ConfigChange> plan(Caller caller, List<ConfigChange> earlier, Edits edits) {
+        List<Long> rows =
+                edits.all().stream()
+                        .filter(ProposedEdit.Restore.class::isInstance)
+                        .map(edit -> ((ProposedEdit.Restore) edit).row())
+                        .toList();
+        return plan(caller, earlier, edits, new FormerVersions(configs, rows));
+    }
+
+    List<ConfigChange> plan(
+            Caller caller, List<ConfigChange> earlier, Edits edits, FormerVersions former) {
         SortedMap<ConfigKey, ConfigChange> changes = new TreeMap<>();
         earlier.forEach(change -> changes.put(change.key(), change));
         Set<ConfigKey> seen = new HashSet<>();
@@ -91,7 +101,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
             Optional<Version> proposed =
                     Optional.ofNullable(changes.remove(key))
                             .flatMap(change -> rebased(change, now));
-            Optional<Version> after = after(caller, edit, now, proposed);
+            Optional<Version> after = after(caller, edit, now, proposed, former);
             if (!after.equals(now)) {
                 ConfigChange change = new ConfigChange(key, now, after, problem(key, now, after));
                 // A former version was published before, so its syntax errors need no consent.
@@ -177,7 +187,11 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
     }
 
     private Optional<Version> after(
-            Caller caller, ProposedEdit edit, Optional<Version> now, Optional<Version> proposed) {
+            Caller caller,
+            ProposedEdit edit,
+            Optional<Version> now,
+            Optional<Version> proposed,
+            FormerVersions former) {
         Optional<Version> base = proposed.or(() -> now);
         return switch (edit) {
             case ConfigEdit.Patch patch when patch.text().isEmpty() && base.isEmpty() ->
@@ -187,7 +201,12 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                             new Phrase("a text to publish"));
             case ConfigEdit.Patch patch -> Optional.of(rules.apply(patch, base).over(base));
             case ProposedEdit.Copy copy -> Optional.of(source(caller, copy));
-            case ProposedEdit.Restore restore -> Optional.of(restored(caller, restore, now));
+            case ProposedEdit.Restore restore ->
+                    Optional.of(
+                            restored(
+                                    restore,
+                                    former.get(caller, restore.key(), restore.row()),
+                                    now));
             case ConfigEdit.Remove _ -> Optional.empty();
             case ConfigEdit.Keep _ -> now;
         };
@@ -208,10 +227,10 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
     }
 
     /** Returns a former version. A skill does not become public again. */
-    private Version restored(Caller caller, ProposedEdit.Restore restore, Optional<Version> now) {
+    private Version restored(
+            ProposedEdit.Restore restore, HistoryRow.Body body, Optional<Version> now) {
         ConfigKey key = restore.key();
-        HistoryRow.Body body =
-                new ConfigVersionService(configs).version(caller, key, restore.row());
+
         Version former =
                 body.hasMetadata()
                         ? new Version(body.content(), body.metadata())

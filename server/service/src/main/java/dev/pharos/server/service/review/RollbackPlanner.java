@@ -10,7 +10,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.review.ConfigChange;
 import dev.pharos.server.service.config.ConfigName;
-import dev.pharos.server.service.config.ConfigVersionService;
+import dev.pharos.server.service.config.FormerVersions;
 import dev.pharos.server.service.config.PastState;
 import dev.pharos.server.service.config.PastState.Cause;
 import dev.pharos.server.service.config.PastState.Unknown;
@@ -22,7 +22,8 @@ import dev.pharos.server.service.config.edit.InternalConfigs;
 import dev.pharos.server.service.config.edit.ProposedEdit;
 import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.spi.Caller;
-import java.time.Duration;
+import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.HistoryCut;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Plans the change request that takes a namespace back to a former time. It changes nothing. The
@@ -43,22 +45,33 @@ import java.util.stream.Collectors;
  */
 public record RollbackPlanner(PastStates states, ChangePlanner planner, ApprovedChanges approved) {
 
-    /** The clock of the caller may be ahead by this much. */
-    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+    /**
+     * The size of a part of a rollback that exceeds one change request. Such a rollback cannot be
+     * atomic, and a small transaction ends within the write timeout even on a busy database.
+     */
+    private static final int PART_SIZE = 500;
 
     /** With more names, one scan of the namespace is cheaper than one query for each name. */
     private static final int QUERIES_MAX = 100;
 
+    /** Names the first change that is undone. */
+    public sealed interface Target {
+        /** The changes at this time and later are undone. */
+        record Time(Instant at) implements Target {}
+
+        /** The change of this history row and all later changes are undone. */
+        record Entry(long number) implements Target {}
+    }
+
     /**
      * The configurations to roll back.
      *
-     * @param to the changes at this time and later are undone
      * @param user selects the configurations that this user has changed since that time
      * @param names each DATA_ID or GROUP/DATA_ID, or an empty list for all configurations
      */
     public record Selection(
             Namespace namespace,
-            Instant to,
+            Target to,
             Optional<String> group,
             Optional<String> user,
             List<String> names) {
@@ -75,6 +88,10 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                             || user.map(past.users()::contains).orElse(true));
         }
 
+        private boolean needsChange(Past past) {
+            return selects(past) && !(past.state() instanceof PastState.Unchanged);
+        }
+
         private static boolean isNamed(ConfigKey key, String name) {
             return name.equals(key.dataId()) || name.equals(ConfigName.of(key).toString());
         }
@@ -84,8 +101,9 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
      * A planned change, and the former state that it restores.
      *
      * @param hasGray whether the configuration has a gray release now
+     * @param part the number of the part of the plan. The steps of one part can be published alone.
      */
-    public record Step(ConfigChange change, Past past, boolean hasGray) {}
+    public record Step(ConfigChange change, Past past, boolean hasGray, int part) {}
 
     /** A configuration that the plan does not roll back, or rolls back only in part. */
     public record Doubt(ConfigKey key, Unknown why) {}
@@ -93,13 +111,15 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
     /**
      * The result of planning.
      *
+     * @param to the time of the target
      * @param steps the changes that fit into one change request
-     * @param remaining the number of further changes. The next plan has them, after these steps are
-     *     published.
+     * @param remaining the number of further changes, at most. The next plan has them, after these
+     *     steps are published.
      * @param mayLackDeleted whether the history may lack configurations that were deleted since
      *     that time
      */
     public record Plan(
+            Instant to,
             List<Step> steps,
             List<Doubt> doubts,
             int remaining,
@@ -108,20 +128,10 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
 
     /** Plans the changes of the configurations that the caller may read. */
     public Plan plan(Caller caller, Selection selection) {
-        Instant now = Instant.ofEpochMilli(states.history().runtime().millis());
-        if (selection.to().isAfter(now.plus(CLOCK_TOLERANCE))
-                || selection.to().isBefore(Instant.EPOCH)) {
-            throw FaultException.invalid(
-                    "to",
-                    selection.to().toString(),
-                    new Phrase("a time in the past; the clock of the node shows {time}")
-                            .with("time", now.truncatedTo(ChronoUnit.SECONDS)));
-        }
         states.history().requireSomeRead(caller, selection.namespace());
         approved.catchUp();
-        PastStates.Found found =
-                states.before(
-                        selection.to().toEpochMilli(), selection.namespace(), exactKeys(selection));
+        HistoryCut cut = cut(selection.to());
+        PastStates.Found found = states.before(cut, selection.namespace(), exactKeys(selection));
         List<Past> readable =
                 states.history()
                         .log()
@@ -146,18 +156,62 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                                                         + " be missing from this list,"
                                                         + " because {reason}")
                                         .with("reason", gap.reason())));
-        for (List<Past> unit : units(readable)) {
-            if (unit.stream()
-                    .anyMatch(
-                            one ->
-                                    selection.selects(one)
-                                            && !(one.state() instanceof PastState.Unchanged))) {
-                plan(caller, unit, draft);
+        List<List<Past>> units =
+                units(readable).stream()
+                        .filter(unit -> unit.stream().anyMatch(selection::needsChange))
+                        .toList();
+        var former =
+                new FormerVersions(
+                        planner.configs(),
+                        units.stream()
+                                .flatMap(List::stream)
+                                .flatMap(
+                                        one ->
+                                                one.state() instanceof PastState.InRow(long row)
+                                                        ? Stream.of(row)
+                                                        : Stream.empty())
+                                .toList());
+        units.forEach(unit -> plan(caller, unit, former, draft));
+        for (Past one : readable) {
+            if (selection.hasName(one.key()) && !(one.state() instanceof Unknown)) {
+                one.doubt().ifPresent(why -> draft.doubts.add(new Doubt(one.key(), why)));
             }
         }
+        draft.warnAboutClocks();
         selection.user().ifPresent(draft::warnAboutOthersThan);
         return new Plan(
-                draft.steps, draft.doubts, draft.remaining, missing.isPresent(), draft.warnings);
+                Instant.ofEpochMilli(cut.millis()),
+                draft.steps,
+                draft.doubts,
+                draft.remaining,
+                missing.isPresent(),
+                draft.warnings);
+    }
+
+    private HistoryCut cut(Target target) {
+        ConfigStateMachine stored = states.history().stateMachine();
+        Instant now = Instant.ofEpochMilli(states.history().runtime().millis());
+        return switch (target) {
+            case Target.Entry(long number) ->
+                    HistoryCut.before(stored, number)
+                            .orElseThrow(
+                                    () ->
+                                            new FaultException(
+                                                    new Fault.NotFound(
+                                                            new Phrase("history row"),
+                                                            Long.toString(number))));
+            case Target.Time(Instant at) -> {
+                if (at.isAfter(now.plus(HistoryCut.CLOCK_TOLERANCE))
+                        || at.isBefore(Instant.EPOCH)) {
+                    throw FaultException.invalid(
+                            "to",
+                            at.toString(),
+                            new Phrase("a time in the past; the clock of the node shows {time}")
+                                    .with("time", now.truncatedTo(ChronoUnit.SECONDS)));
+                }
+                yield HistoryCut.at(stored, at.toEpochMilli(), now.toEpochMilli());
+            }
+        };
     }
 
     /** Returns the keys if the selection names them, so that a database can use its index. */
@@ -241,13 +295,19 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
         return units.values();
     }
 
-    private void plan(Caller caller, List<Past> unit, Draft draft) {
+    private void plan(Caller caller, List<Past> unit, FormerVersions former, Draft draft) {
         List<Past> changed =
                 unit.stream().filter(one -> !(one.state() instanceof PastState.Unchanged)).toList();
+        if (draft.remaining > 0
+                && changed.stream().noneMatch(one -> one.state() instanceof Unknown)) {
+            draft.remaining +=
+                    changed.size(); // The request is full, so the contents are not needed yet.
+            return;
+        }
         List<ProposedEdit> edits = new ArrayList<>();
         Draft own = new Draft();
         for (Past one : changed) {
-            Optional<Unknown> obstacle = prepare(caller, one, edits, own);
+            Optional<Unknown> obstacle = prepare(caller, one, former, edits, own);
             if (obstacle.isPresent()) {
                 draft.leaveOut(changed, one, obstacle.get());
                 return;
@@ -258,7 +318,10 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
         try {
             for (ConfigChange change :
                     planner.plan(
-                            caller, List.of(), new ChangePlanner.Edits(edits, _ -> false, true))) {
+                            caller,
+                            List.of(),
+                            new ChangePlanner.Edits(edits, _ -> false, true),
+                            former)) {
                 change.contents().forEach(ConfigContent::requireReadable);
                 boolean hasGray =
                         planner.rules()
@@ -267,7 +330,11 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                                 .filter(view -> !view.grays().isEmpty())
                                 .isPresent();
                 own.steps.add(
-                        new Step(change, Objects.requireNonNull(byKey.get(change.key())), hasGray));
+                        new Step(
+                                change,
+                                Objects.requireNonNull(byKey.get(change.key())),
+                                hasGray,
+                                draft.steps.size() / PART_SIZE));
             }
             draft.add(own);
         } catch (FaultException e) {
@@ -277,7 +344,11 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
 
     /** Adds the edit of a configuration to the list, or returns why there can be no edit. */
     private Optional<Unknown> prepare(
-            Caller caller, Past past, List<ProposedEdit> edits, Draft notes) {
+            Caller caller,
+            Past past,
+            FormerVersions former,
+            List<ProposedEdit> edits,
+            Draft notes) {
         ConfigKey key = past.key();
         switch (past.state()) {
             case Unknown unknown -> {
@@ -288,10 +359,7 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
             case PastState.InRow(long row) -> {
                 edits.add(new ProposedEdit.Restore(key, row, Optional.empty(), Optional.empty()));
                 try {
-                    return examine(
-                            past,
-                            new ConfigVersionService(planner.configs()).version(caller, key, row),
-                            notes);
+                    return examine(past, former.get(caller, key, row), notes);
                 } catch (FaultException e) {
                     return Optional.of(obstacle(key, e));
                 }
@@ -394,6 +462,24 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                                                     .with("reason", why.reason()))
                             .orElse(why.reason());
             unit.forEach(one -> doubts.add(new Doubt(one.key(), new Unknown(why.cause(), reason))));
+        }
+
+        void warnAboutClocks() {
+            List<ConfigKey> early =
+                    steps.stream()
+                            .map(Step::past)
+                            .filter(Past::undoesEarlierTime)
+                            .map(Past::key)
+                            .toList();
+            if (!early.isEmpty()) {
+                warnings.add(
+                        new Phrase(
+                                        "a clock was wrong. The changes of these configurations"
+                                                + " have earlier times, but were made after"
+                                                + " the first"
+                                                + " undone change, so they are undone too: {keys}")
+                                .with("keys", ConfigKey.briefPhrase(early)));
+            }
         }
 
         void warnAboutOthersThan(String user) {

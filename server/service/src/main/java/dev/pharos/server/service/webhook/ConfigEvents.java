@@ -4,6 +4,7 @@ import dev.pharos.core.config.Author;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryGap;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
@@ -78,7 +79,8 @@ public final class ConfigEvents {
         if (scan.next().equals(cursor)) {
             return true;
         }
-        List<WebhookEvent> events = scan.rows().stream().map(ConfigEvents::event).toList();
+        List<WebhookEvent> events =
+                scan.rows().stream().filter(HistoryGap::isChange).map(ConfigEvents::event).toList();
         return log.append(
                         new WebhookCommand.Advance(
                                 cursor, scan.next(), events, log.runtime().millis()))

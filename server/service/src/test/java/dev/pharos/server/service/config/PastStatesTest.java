@@ -7,6 +7,7 @@ import dev.pharos.core.config.Author;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.HistoryGap;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.diagnosis.FindingRegistry;
@@ -23,16 +24,18 @@ import dev.pharos.server.service.config.edit.WriteGuard;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.spi.log.StateMemoryLimits;
 import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.HistoryCut;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.StateSettings;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The states that a data folder's history can tell, and the states that it cannot tell. */
 final class PastStatesTest {
@@ -64,9 +67,8 @@ final class PastStatesTest {
                     new AccessControl(() -> AccessView.EMPTY),
                     WriteGuard.NONE);
     private final ConfigHistoryService history = new ConfigHistoryService(runtime, log, stored);
-    private final List<Long> beginnings = new ArrayList<>();
-    private final PastStates states =
-            new PastStates(history, RETENTION, VERSIONS, () -> beginnings);
+    private Optional<Long> began = Optional.empty();
+    private final PastStates states = new PastStates(history, RETENTION, VERSIONS, () -> began);
 
     /** The clock starts at 0, which a history row uses for an unknown time. */
     @BeforeEach
@@ -84,11 +86,12 @@ final class PastStatesTest {
     }
 
     @Test
-    void tellsTheStatesAfterTheRetentionHasEmptiedTheHistory() {
+    void tellsTheStatesAfterALongQuietTime() {
         publish("old", "1");
+        long newest = mark();
         publish("quiet", "1");
         runtime.pass(RETENTION.plusDays(1));
-        purge();
+        append(new ConfigCommand.PurgeHistory(newest, VERSIONS, runtime.millis()));
         long time = mark();
         mark();
         publish("old", "2");
@@ -117,7 +120,7 @@ final class PastStatesTest {
 
     @Test
     void doesNotRemoveAConfigurationWhoseDeletionWasTrimmed() {
-        beginnings.add(mark());
+        publish("older", "1");
         publish("busy", "first");
         long time = mark();
         remove("busy");
@@ -150,7 +153,7 @@ final class PastStatesTest {
     void doesNotRemoveWhatWasRecoveredIntoANewStore() {
         long beforeTheLoss = mark();
         long beganMillis = mark();
-        beginnings.add(beganMillis);
+        began = Optional.of(beganMillis);
         mark();
         publish("recovered", "1");
         assertThat(at(beforeTheLoss, "recovered")).isEqualTo("DATA_LOSS");
@@ -163,23 +166,22 @@ final class PastStatesTest {
         long inTheBackup = mark();
         publish("a", "2");
         long afterTheBackup = mark();
-        long beganMillis = mark();
-        beginnings.add(beganMillis);
+        restore();
         assertThat(at(afterTheBackup, "a")).isEqualTo("DATA_LOSS");
         assertThat(at(inTheBackup, "a")).isEqualTo("1");
-        assertThat(at(beganMillis, "a")).isEqualTo("unchanged");
+        assertThat(at(mark(), "a")).isEqualTo("unchanged");
     }
 
     @Test
     void remembersEachRestore() {
         publish("a", "1");
         long lost = mark();
-        beginnings.add(mark());
+        restore();
         mark();
         publish("a", "2");
         long known = mark();
         publish("a", "3");
-        beginnings.add(mark());
+        restore();
         assertThat(at(lost, "a")).isEqualTo("DATA_LOSS");
         assertThat(at(known, "a")).isEqualTo("2");
     }
@@ -196,13 +198,84 @@ final class PastStatesTest {
         assertThat(at(known, "new")).isEqualTo("absent");
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {-40, -3_600, 40, 3_600, 31_536_000})
+    void undoesALaterChangeWhateverItsClockSays(long errorSeconds) {
+        runtime.pass(Duration.ofDays(1));
+        publish("first", "good");
+        publish("second", "good");
+        long time = mark();
+        publish("first", "bad");
+        publish("second", "bad", Duration.ofSeconds(errorSeconds));
+
+        assertThat(List.of(at(time, "first"), at(time, "second"))).containsOnly("good");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {100, 31_536_000})
+    void doesNotLetAFastClockWidenTheRollback(long errorSeconds) {
+        publish("fast", "1", Duration.ofSeconds(errorSeconds));
+        publish("wanted", "1");
+        publish("spoiled", "good");
+        long time = mark();
+        publish("spoiled", "bad");
+
+        assertThat(List.of(at(time, "fast"), at(time, "wanted"), at(time, "spoiled")))
+                .containsExactly("CLOCK", "unchanged", "good");
+        HistoryCut entry = HistoryCut.before(stored, 4).orElseThrow();
+        assertThat(List.of(at(entry, "fast"), at(entry, "wanted"), at(entry, "spoiled")))
+                .containsExactly("unchanged", "unchanged", "good");
+    }
+
+    @Test
+    void namesAFirstChangeThatASlowClockHasDatedTooEarly() {
+        publish("a", "good");
+        long time = mark();
+        publish("a", "bad", Duration.ofSeconds(-40));
+
+        assertThat(at(time, "a")).isEqualTo("CLOCK");
+        assertThat(at(HistoryCut.before(stored, 2).orElseThrow(), "a")).isEqualTo("good");
+        assertThat(at(mark(), "a")).isEqualTo("unchanged");
+    }
+
+    @Test
+    void undoesWritesThatHaveOvertakenEachOther() {
+        publish("a", "good");
+        publish("b", "good");
+        long time = mark();
+        publish("a", "bad", Duration.ofSeconds(3));
+        publish("b", "bad", Duration.ofSeconds(1));
+
+        assertThat(List.of(at(time, "a"), at(time, "b"))).containsOnly("good");
+    }
+
+    @Test
+    void doesNotLetAJumpOfItsOwnClockHideTheHistory() {
+        publish("a", "good");
+        long time = mark();
+        publish("a", "bad");
+        runtime.pass(RETENTION.multipliedBy(2));
+
+        assertThat(at(time, "a")).isEqualTo("good");
+        assertThat(find(time).gap()).isEmpty();
+    }
+
     /** Lets time pass, and returns the time of the next change. */
     private long mark() {
         runtime.pass(Duration.ofMinutes(1));
         return runtime.millis();
     }
 
+    private void restore() {
+        append(HistoryGap.after(stored.historyRows(), mark()).command());
+    }
+
     private void publish(String dataId, String text) {
+        publish(dataId, text, Duration.ZERO);
+    }
+
+    /** Publishes through a node whose clock is ahead by {@code error}. */
+    private void publish(String dataId, String text, Duration error) {
         append(
                 new ConfigCommand.Publish(
                         key(dataId),
@@ -211,7 +284,7 @@ final class PastStatesTest {
                         Optional.empty(),
                         Optional.empty(),
                         ANN,
-                        runtime.millis()));
+                        runtime.millis() + error.toMillis()));
     }
 
     private void remove(String dataId) {
@@ -231,16 +304,18 @@ final class PastStatesTest {
     }
 
     private PastStates.Found find(long millis) {
-        return states.before(millis, Namespace.PUBLIC, List.of());
+        return states.before(
+                HistoryCut.at(stored, millis, runtime.millis()), Namespace.PUBLIC, List.of());
     }
 
     private String at(long millis, String dataId) {
-        PastState state =
-                states.before(millis, Namespace.PUBLIC, List.of(key(dataId)))
-                        .configs()
-                        .getFirst()
-                        .state();
-        return switch (state) {
+        return at(HistoryCut.at(stored, millis, runtime.millis()), dataId);
+    }
+
+    private String at(HistoryCut cut, String dataId) {
+        PastStates.Past past =
+                states.before(cut, Namespace.PUBLIC, List.of(key(dataId))).configs().getFirst();
+        return switch (past.doubt().map(PastState.class::cast).orElse(past.state())) {
             case PastState.Unchanged _ -> "unchanged";
             case PastState.Absent _ -> "absent";
             case PastState.InRow(long row) ->

@@ -32,11 +32,13 @@ import dev.pharos.server.spi.log.StateMemoryLimits;
 import dev.pharos.server.spi.store.ConfigHistoryStore;
 import dev.pharos.server.spi.store.HistoryArchive;
 import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.HistoryCut;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.StateSettings;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,8 +107,13 @@ final class WholeHistoryTest {
     @Test
     void plansNoRollbackFromTheMemoryAlone() {
         archive.outage = Optional.of(FindingKind.DATABASE_UNREACHABLE);
-        var states = new PastStates(history, Duration.ofDays(1), 10, List::of);
-        assertThatThrownBy(() -> states.before(1, Namespace.PUBLIC, List.of()))
+        var states = new PastStates(history, Duration.ofDays(1), 10, Optional::empty);
+        assertThatThrownBy(
+                        () ->
+                                states.before(
+                                        new HistoryCut(1, 1, true, true),
+                                        Namespace.PUBLIC,
+                                        List.of()))
                 .hasMessageContaining("timeout");
     }
 
@@ -158,6 +165,31 @@ final class WholeHistoryTest {
         @Override
         public void scan(long firstMillis, long lastMillis, Consumer<HistoryRow> consumer) {
             timeOut();
+        }
+
+        @Override
+        public Optional<HistoryRow> row(long number) {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean hasRowBefore(long number, long millis) {
+            return false;
+        }
+
+        @Override
+        public boolean isAmbiguous(long millis) {
+            return false;
+        }
+
+        @Override
+        public List<Span> spans() {
+            return List.of();
+        }
+
+        @Override
+        public Map<Long, HistoryRow.Body> smallBodies(List<Long> numbers) {
+            return Map.of();
         }
 
         private void timeOut() {

@@ -107,13 +107,14 @@ final class RetentionJobTest {
         publish(KEY, "first");
         runtime.pass(Duration.ofDays(20));
         publish(KEY, "second");
-        runtime.pass(Duration.ofDays(10).minus(HOUR));
-        assertThat(historyContents(KEY)).containsExactly("first", "first");
+        runtime.pass(HOUR);
+        publish(OTHER, "third");
+        runtime.pass(Duration.ofDays(30).minus(HOUR.multipliedBy(2)));
+        assertThat(historyContents(KEY)).as("the newest expired row stays").hasSize(2);
 
-        runtime.pass(HOUR.multipliedBy(2));
-        assertThat(configs.history().recentRows(CALLER, KEY)).hasSize(1);
-        runtime.pass(Duration.ofDays(20));
+        runtime.pass(HOUR.multipliedBy(3));
         assertThat(configs.history().recentRows(CALLER, KEY)).isEmpty();
+        assertThat(historyContents(OTHER)).containsExactly("third");
         assertThat(configs.find(CALLER, KEY)).isPresent();
     }
 

@@ -4,6 +4,8 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.spi.finding.FindingKind;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -24,6 +26,32 @@ public interface HistoryArchive {
 
     /** Passes the rows between two times to the consumer. Both times are inclusive. */
     void scan(long firstMillis, long lastMillis, Consumer<HistoryRow> consumer);
+
+    /** Returns the row with this number. */
+    Optional<HistoryRow> row(long number);
+
+    /** Returns whether a row is older than both this number and this time. */
+    boolean hasRowBefore(long number, long millis);
+
+    /**
+     * Returns whether the rows cannot be ordered against a time. That is the case in the hour that
+     * repeats when daylight saving time ends, if a row of that hour has only a local time.
+     */
+    boolean isAmbiguous(long millis);
+
+    /**
+     * Some rows that were written at about the same time.
+     *
+     * @param lastNumber the highest number of these rows
+     * @param firstMillis the earliest time of these rows
+     */
+    record Span(long lastNumber, long firstMillis) {}
+
+    /** Returns a summary of all rows, in no particular order. */
+    List<Span> spans();
+
+    /** Returns the bodies of these rows by number, but leaves out the large bodies. */
+    Map<Long, HistoryRow.Body> smallBodies(List<Long> numbers);
 
     /** Returns the problem that the node reports about the database now. Never blocks or fails. */
     Optional<FindingKind> outage();

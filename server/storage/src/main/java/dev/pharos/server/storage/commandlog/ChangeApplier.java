@@ -15,12 +15,16 @@ import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.ReloadRefusedException;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import dev.pharos.server.storage.recovery.ContentPool;
+import dev.pharos.server.storage.recovery.ObservedChanges;
 import dev.pharos.server.storage.recovery.ReloadGuard;
 import dev.pharos.server.storage.tables.Tables;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -61,6 +65,9 @@ public final class ChangeApplier {
     private final Semaphore room = new Semaphore(CommitHandler.APPLYING_MAX);
     private CompletableFuture<?> settled = CompletableFuture.completedFuture(null);
     private final AppliedChanges recent = new AppliedChanges();
+
+    /** The changes that reloads have found, and that are not in the history yet. */
+    private final Deque<ObservedChanges> observed = new ArrayDeque<>();
 
     /**
      * The local copy of the configurations, as read from this node's disk. The field is cleared
@@ -339,6 +346,14 @@ public final class ChangeApplier {
         if (isDecided && dropped > 0) {
             lostChanges.reportDropped(served.counters().revision(), dropped);
         }
+        // A node that has missed commands cannot tell their effects from changes by SQL.
+        boolean hasMissedNothing = end.revision() <= served.counters().revision() + 1;
+        if ((isLoaded() || copy.isPresent())
+                && (hasMissedNothing || isDecided || lost.isPresent())) {
+            ObservedChanges.between(
+                            served, state, dependencies.replica().decryption(), lost.isPresent())
+                    .ifPresent(observed::add);
+        }
         dependencies.replica().restore(state).toCompletableFuture().join();
         LOG.info(
                 "all configurations were read from the database: revision={} configurations={}",
@@ -350,6 +365,32 @@ public final class ChangeApplier {
         loads++;
         copy = Optional.empty();
         afterLoad.run();
+    }
+
+    /**
+     * Writes the changes that reloads have found into the history. Call this only on the primary.
+     */
+    void recordObserved(Session session) throws SQLException {
+        while (!observed.isEmpty()) {
+            try {
+                observed.element().write(session, tables());
+            } catch (SQLException e) {
+                if (SqlErrors.isOfConnection(e)) {
+                    throw e;
+                }
+                session.rollback();
+                if (SqlErrors.LOCK_TIMEOUT.match(e) || SqlErrors.READ_ONLY.match(e)) {
+                    return; // The next cycle tries again.
+                }
+                // A row that the table rejects must not stop the node from following the database.
+                LOG.error(
+                        "changes from outside Pharos cannot be written into the history, so a"
+                                + " rollback cannot undo them: {}",
+                        SqlErrors.message(e));
+            }
+            observed.remove();
+            follow(session);
+        }
     }
 
     /**

@@ -501,6 +501,9 @@ final class DatabaseWorker {
             // has read the changes from the new master.
             return;
         }
+        if (!status.hasFailed() && isConfirmed()) {
+            applier.recordObserved(session);
+        }
         status.rests();
         endRead(read);
         afterApplying(wakeBarriers);

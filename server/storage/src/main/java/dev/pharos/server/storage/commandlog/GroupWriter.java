@@ -3,7 +3,6 @@ package dev.pharos.server.storage.commandlog;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigCommand.ChangeSet;
 import dev.pharos.core.config.ConfigCommand.Publish;
-import dev.pharos.core.config.ConfigCommand.PurgeHistory;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
@@ -365,7 +364,7 @@ final class GroupWriter {
             outcome = written.outcome();
             if (!written.isRefused()) {
                 UUID operation = rows.isEmpty() ? one.operation() : UUID.randomUUID();
-                Logged row = new Logged(operation, committedForm(command, nowMillis), written);
+                Logged row = new Logged(operation, committedForm(command), written);
                 changes.append(to.batch(), operation, row.command(), written);
                 rows.add(row);
             }
@@ -376,13 +375,10 @@ final class GroupWriter {
     /**
      * Converts a command to the form that is stored in the change log.
      *
-     * <p>A publish command loses its expected md5, which has already been checked. A history purge
-     * gets a cutoff time that is based on the database's clock.
+     * <p>A publish command loses its expected md5, which has already been checked.
      */
-    private static ConfigCommand committedForm(ConfigCommand command, long nowMillis) {
+    private static ConfigCommand committedForm(ConfigCommand command) {
         return switch (command) {
-            case PurgeHistory(long before, int keepMax, long at) ->
-                    new PurgeHistory(nowMillis - (at - before), keepMax, at);
             case Publish publish when publish.expected().isPresent() ->
                     publish.with(publish.content(), Optional.empty());
             default -> command;

@@ -28,12 +28,12 @@ final class HistoryPurger implements AutoCloseable {
     }
 
     void purge(PurgeHistory command) {
-        long ageMillis = command.atMillis() - command.beforeMillis();
+
         try (Session session = connector.open()) {
             TableColumns columns = TableColumns.read(session);
             HistoryTable history = new HistoryTable(columns);
             Set<Long> kept = new Nacos33Tables(session, columns).deletions();
-            repeat(session, _ -> history.purge(session, ageMillis, kept));
+            repeat(session, _ -> history.purge(session, command.beforeMillis(), kept));
             repeat(session, ChangeLog::purge);
         } catch (SQLException e) {
             LOG.warn("could not delete old history from the database: {}", SqlErrors.message(e));

@@ -48,6 +48,16 @@ public record ColumnZone(Dialect dialect, Optional<ZoneId> zone) {
                 .toEpochMilli();
     }
 
+    /** Returns how far the zone is ahead of UTC at a time. */
+    public long offsetSeconds(Session session, long millis) throws SQLException {
+        if (zone.isPresent()) {
+            return zone.get().getRules().getOffset(Instant.ofEpochMilli(millis)).getTotalSeconds();
+        }
+        long seconds = millis / 1000;
+        String sql = "SELECT " + dialect.secondsInUtc(dialect.timeOfSeconds());
+        return session.query(sql, row -> row.millis(1), seconds).getFirst() / 1000 - seconds;
+    }
+
     /** Returns the SQL placeholder for a time. Bind the result of {@link #value} to it. */
     public String place() {
         return zone.isEmpty() ? dialect.timeOfSeconds() : "?";

@@ -3,25 +3,31 @@ package dev.pharos.server.storage.recovery;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.Capacity;
 import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
  * Computes the commands that change the tables from the present state to the wanted state.
  *
  * @param isExact whether the tables must become an exact copy of the wanted state. If true, the
- *     commands also remove extra data and overwrite newer configurations.
+ *     commands also remove extra data, and overwrite later versions.
  */
 record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted, boolean isExact) {
     /**
@@ -34,11 +40,12 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
         Map<ConfigKey, ConfigView> left = new TreeMap<>();
         present.views().forEach(view -> left.put(view.key(), view));
         List<ConfigCommand> commands = new ArrayList<>();
+        BiPredicate<ConfigKey, ConfigContent> stays = laterVersions();
         for (ConfigView view : wanted.views()) {
             ConfigView there = left.remove(view.key());
-            add(commands, there == null ? empty(view.key()) : there, view);
+            add(commands, there == null ? empty(view.key()) : there, view, stays);
         }
-        left.values().forEach(there -> add(commands, there, empty(there.key())));
+        left.values().forEach(there -> add(commands, there, empty(there.key()), stays));
         return commands;
     }
 
@@ -46,11 +53,15 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
         return new ConfigView(key, Optional.empty(), List.of(), 0);
     }
 
-    private void add(List<ConfigCommand> commands, ConfigView there, ConfigView view) {
+    private void add(
+            List<ConfigCommand> commands,
+            ConfigView there,
+            ConfigView view,
+            BiPredicate<ConfigKey, ConfigContent> stays) {
         if (view.formal().isPresent()) {
             Configuration formal = view.formal().get();
             if (there.formal()
-                    .filter(one -> isSame(one, formal) || stays(one.modified(), formal.modified()))
+                    .filter(one -> isSame(one, formal) || stays.test(view.key(), one.content()))
                     .isEmpty()) {
                 commands.add(
                         new ConfigCommand.Publish(
@@ -67,7 +78,7 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
         }
         for (GrayRelease gray : view.grays()) {
             if (there.gray(gray.rule().name())
-                    .filter(one -> isSame(one, gray) || stays(one.modified(), gray.modified()))
+                    .filter(one -> isSame(one, gray) || stays.test(view.key(), one.content()))
                     .isEmpty()) {
                 commands.add(DataFolderConfigs.publish(view.key(), gray, Optional.empty()));
             }
@@ -80,8 +91,26 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
         }
     }
 
-    private boolean stays(Configuration.AuditStamp there, Configuration.AuditStamp wanted) {
-        return !isExact && there.atMillis() > wanted.atMillis();
+    /**
+     * Selects the versions in the tables that were written after the wanted state. That is proven
+     * only if the tables have the last change of that state, and its history lacks the version.
+     */
+    private BiPredicate<ConfigKey, ConfigContent> laterVersions() {
+        boolean hasLastChange =
+                wanted.history().stream()
+                        .max(Comparator.comparingLong(HistoryRow::number))
+                        .filter(
+                                last ->
+                                        present.history().stream()
+                                                .map(RowIdentity::of)
+                                                .anyMatch(RowIdentity.of(last)::equals))
+                        .isPresent();
+        if (isExact || !hasLastChange) {
+            return (_, _) -> false;
+        }
+        Set<Map.Entry<ConfigKey, String>> known = new HashSet<>();
+        wanted.history().forEach(row -> known.add(Map.entry(row.key(), row.md5())));
+        return (key, content) -> !known.contains(Map.entry(key, content.md5()));
     }
 
     private static boolean isSame(Configuration one, Configuration other) {

@@ -24,6 +24,7 @@ import dev.pharos.server.storage.primary.ServerChoice.Decision;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
@@ -128,7 +129,13 @@ public record TableRecovery(
                     difference.present().views().isEmpty()
                             && difference.present().namespaces().isEmpty();
             int differing = difference.ofConfigs().size() + difference.ofNamespaces().size();
+            List<HistoryRow> known = (isEmpty ? backup : difference.present()).history();
             if (differing == 0 && !isEmpty) {
+                // The database may come from a dump that is as old as the backup.
+                if (decision.primary().isEmpty()) {
+                    rewriter.recordGap(known);
+                    rewriter.commitHistory();
+                }
                 return;
             }
             if (policy == RestorePolicy.STOP && !isEmpty) {
@@ -143,6 +150,7 @@ public record TableRecovery(
                                 .with("remedy", remedy));
             }
             int count = rewriter.write(difference, bodies);
+            rewriter.recordGap(known);
             rewriter.commit(DatabaseIdentity.read(session).id(), decision.primary());
             LOG.warn(
                     "the backup was restored into the database; the versions that it overwrote are"

@@ -4,6 +4,7 @@ import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.HistoryGap;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
@@ -110,6 +111,18 @@ final class TableRewriter {
             }
         }
         part.batch().send(session);
+    }
+
+    /** Records that the history lacks the changes between its newest row and now. */
+    void recordGap(List<HistoryRow> known) throws SQLException {
+        tables.record(session, List.of(HistoryGap.after(known.stream(), head.nowMillis()).row()));
+    }
+
+    /** Commits only history rows, and makes all nodes reload the tables. */
+    void commitHistory() throws SQLException {
+        WriteBatch batch = new WriteBatch(session.dialect());
+        ChangeLog.advance(batch, head.revision() + 1);
+        batch.commit(session);
     }
 
     /**

@@ -115,6 +115,31 @@ public final class DatabaseHistoryStore implements DatabaseHistory, HistoryArchi
     }
 
     @Override
+    public Optional<HistoryRow> row(long number) {
+        return read(session -> table(session).row(session, number));
+    }
+
+    @Override
+    public boolean hasRowBefore(long number, long millis) {
+        return read(session -> table(session).hasRowBefore(session, number, millis));
+    }
+
+    @Override
+    public boolean isAmbiguous(long millis) {
+        return read(session -> table(session).isAmbiguous(session, millis));
+    }
+
+    @Override
+    public List<Span> spans() {
+        return read(session -> table(session).spans(session));
+    }
+
+    @Override
+    public Map<Long, HistoryRow.Body> smallBodies(List<Long> numbers) {
+        return read(session -> table(session).smallBodies(session, numbers));
+    }
+
+    @Override
     public Optional<FindingKind> outage() {
         return outages.get();
     }

@@ -14,8 +14,8 @@ import java.util.Optional;
  * The metadata of a former version of a configuration, as stored in the JSON column {@code
  * ext_info} of the history table.
  *
- * <p>The JSON fields have the same names as in Nacos 2.5. Pharos adds one field for the time of the
- * publication. Nacos ignores that field.
+ * <p>The JSON fields have the same names as in Nacos 2.5. Pharos adds the times of the publication
+ * and of the change. Nacos ignores these fields.
  */
 record ExtInfo(Map<String, String> members) {
     private static final String TYPE = "type";
@@ -28,6 +28,7 @@ record ExtInfo(Map<String, String> members) {
     private static final String GRAY_NAME = "gray_name";
     private static final String GRAY_RULE = "gray_rule";
     private static final String PUBLISHED = "pharos_published";
+    private static final String CHANGED = "pharos_changed";
 
     static ExtInfo read(String text) {
         return new ExtInfo(FlatJson.read(text));
@@ -49,6 +50,7 @@ record ExtInfo(Map<String, String> members) {
         }
         members.put(USER, row.published().author().user());
         members.put(PUBLISHED, row.published().atMillis());
+        members.put(CHANGED, row.changed().atMillis() / 1000 * 1000);
         members.values().removeIf(""::equals);
         return FlatJson.write(members);
     }
@@ -96,12 +98,20 @@ record ExtInfo(Map<String, String> members) {
      */
     AuditStamp published(Optional<AuditStamp> previous) {
         Optional<String> user = find(USER);
-        Optional<Long> millis =
-                find(PUBLISHED).filter(text -> text.matches("\\d{1,18}")).map(Long::valueOf);
+        Optional<Long> millis = millis(PUBLISHED);
         return previous.filter(one -> user.map(one.author().user()::equals).orElse(true))
                 .filter(one -> millis.map(at -> at == one.atMillis()).orElse(true))
                 .orElseGet(
                         () -> new AuditStamp(new Author(user.orElse(""), ""), millis.orElse(0L)));
+    }
+
+    /** Returns the time of the change, which a local time cannot always express. */
+    Optional<Long> changedMillis() {
+        return millis(CHANGED);
+    }
+
+    private Optional<Long> millis(String name) {
+        return find(name).filter(text -> text.matches("\\d{1,18}")).map(Long::valueOf);
     }
 
     private Optional<String> find(String name) {

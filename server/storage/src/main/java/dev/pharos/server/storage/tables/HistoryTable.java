@@ -7,6 +7,7 @@ import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.server.spi.store.HistoryArchive;
 import dev.pharos.server.storage.connection.ColumnZone;
 import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Row;
@@ -16,15 +17,17 @@ import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.connection.WriteBatch;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Reads and writes the former versions of configurations in the table {@code his_config_info}. */
 public record HistoryTable(TableColumns columns) {
@@ -38,6 +41,11 @@ public record HistoryTable(TableColumns columns) {
     private static final int LOADED_MAX = 50_000;
 
     private static final int DELETED_AT_ONCE = 1_000;
+
+    private static final int SMALL_BYTES = 32 << 10;
+
+    /** The time by which the clocks go back when daylight saving time ends. */
+    private static final long REPEATED_MILLIS = 3_600_000;
 
     /** MySQL converts a later time to NULL, which would match no row. */
     private static final long TIME_MAX_MILLIS = Integer.MAX_VALUE * 1_000L;
@@ -108,14 +116,106 @@ public record HistoryTable(TableColumns columns) {
     /** Passes the rows between two times to the consumer, oldest first. */
     void scan(Session session, long firstMillis, long lastMillis, Consumer<HistoryRow> consumer)
             throws SQLException {
-        ColumnZone zone = columns.urlZone();
         scan(
                 session,
-                "gmt_modified BETWEEN " + zone.place() + " AND " + zone.place(),
-                row -> row.changed().atMillis() >= firstMillis,
+                nearPeriod(),
+                row ->
+                        row.changed().atMillis() >= firstMillis
+                                && row.changed().atMillis() <= lastMillis,
                 consumer,
-                zone.value(Math.clamp(firstMillis, 0, TIME_MAX_MILLIS)),
-                zone.value(Math.clamp(lastMillis, 0, TIME_MAX_MILLIS)));
+                nearPeriod(firstMillis, lastMillis));
+    }
+
+    private String nearPeriod() {
+        return "gmt_modified BETWEEN "
+                + columns.urlZone().place()
+                + " AND "
+                + columns.urlZone().place();
+    }
+
+    /** Widens a period, because the column has local times, which can repeat. */
+    private Object[] nearPeriod(long firstMillis, long lastMillis) {
+        return new Object[] {
+            time(Math.min(firstMillis, TIME_MAX_MILLIS) - REPEATED_MILLIS),
+            time(Math.min(lastMillis, TIME_MAX_MILLIS) + REPEATED_MILLIS)
+        };
+    }
+
+    private Object time(long millis) {
+        return columns.urlZone().value(Math.clamp(millis, 0, TIME_MAX_MILLIS));
+    }
+
+    Optional<HistoryRow> row(Session session, long number) throws SQLException {
+        return session.find(selectRows("0", "nid = ?"), row -> read(row, new HashMap<>()), number);
+    }
+
+    /** Returns the configurations whose main version has a row with a higher number. */
+    Set<ConfigKey> changedAfter(Session session, long number) throws SQLException {
+        Set<ConfigKey> keys = new HashSet<>();
+        scan(session, "nid > ?", row -> row.gray().isEmpty(), row -> keys.add(row.key()), number);
+        return keys;
+    }
+
+    /** Ignores the rows that never expire, because they say nothing about the rows after them. */
+    boolean hasRowBefore(Session session, long number, long millis) throws SQLException {
+        String sql =
+                "SELECT nid FROM %s WHERE nid < ? AND gmt_modified < %s%s LIMIT 1"
+                        .formatted(
+                                NAME,
+                                columns.urlZone().place(),
+                                except(new Nacos33Tables(session, columns).deletions()));
+        return session.findNumber(sql, number, time(millis)).isPresent();
+    }
+
+    boolean isAmbiguous(Session session, long millis) throws SQLException {
+        ColumnZone zone = columns.urlZone();
+        long at = Math.clamp(millis, REPEATED_MILLIS, TIME_MAX_MILLIS - REPEATED_MILLIS);
+        if (zone.offsetSeconds(session, at - REPEATED_MILLIS)
+                <= zone.offsetSeconds(session, at + REPEATED_MILLIS)) {
+            return false;
+        }
+        String sql =
+                "SELECT %s FROM %s WHERE %s"
+                        .formatted(
+                                columns.orElse(NAME, "ext_info", "''"),
+                                columns.readable(NAME),
+                                nearPeriod());
+        return session.query(
+                        sql,
+                        row -> ExtInfo.read(row.text(1)).changedMillis().isEmpty(),
+                        nearPeriod(at - REPEATED_MILLIS, at + REPEATED_MILLIS))
+                .contains(true);
+    }
+
+    /** Returns one span for each minute. The query needs only the index of the time column. */
+    List<HistoryArchive.Span> spans(Session session) throws SQLException {
+        ColumnZone zone = columns.urlZone();
+        String sql =
+                "SELECT MAX(nid), %s FROM %s GROUP BY FLOOR(%s / 60)"
+                        .formatted(
+                                zone.select("MIN(gmt_modified)"),
+                                NAME,
+                                zone.select("gmt_modified"));
+        return session.query(
+                sql, row -> new HistoryArchive.Span(row.number(1), zone.millis(row, 2)));
+    }
+
+    Map<Long, HistoryRow.Body> smallBodies(Session session, List<Long> numbers)
+            throws SQLException {
+        Map<Long, HistoryRow.Body> bodies = new HashMap<>();
+        session.each(
+                "%s WHERE nid IN (%s) AND OCTET_LENGTH(content) <= %s"
+                        .formatted(selectBody(), joined(numbers), SMALL_BYTES),
+                row -> bodies.put(row.number(1), body(row)));
+        return bodies;
+    }
+
+    private static String except(Set<Long> numbers) {
+        return numbers.isEmpty() ? "" : " AND nid NOT IN (" + joined(numbers) + ")";
+    }
+
+    private static String joined(Collection<Long> numbers) {
+        return numbers.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
     /**
@@ -149,9 +249,13 @@ public record HistoryTable(TableColumns columns) {
         HistoryRow.Operation operation =
                 HistoryRow.Operation.ofLetter(row.text(8).strip())
                         .orElse(HistoryRow.Operation.UPDATE);
-        AuditStamp changed =
-                new AuditStamp(
-                        new Author(row.text(11), row.text(12)), columns.urlZone().millis(row, 13));
+        long local = columns.urlZone().millis(row, 13);
+        // The exact time only decides between the two meanings of a repeated local time.
+        long millis =
+                info.changedMillis()
+                        .filter(exact -> Math.abs(exact - local) == REPEATED_MILLIS)
+                        .orElse(local);
+        AuditStamp changed = new AuditStamp(new Author(row.text(11), row.text(12)), millis);
         Optional<AuditStamp> previous =
                 Optional.ofNullable(
                         operation == HistoryRow.Operation.DELETE
@@ -261,19 +365,29 @@ public record HistoryTable(TableColumns columns) {
         return values;
     }
 
+    /** Writes rows that belong to no command. Does not commit. */
+    void writeAll(Session session, List<HistoryRow.RowWithBody> rows, PublicTenant tenants)
+            throws SQLException {
+        for (List<HistoryRow.RowWithBody> part : WriteBatch.parts(rows)) {
+            WriteBatch batch = new WriteBatch(session.dialect());
+            for (HistoryRow.RowWithBody one : part) {
+                batch.append(
+                        NAME,
+                        values(one, tenants.written(one.row().key().namespace()).getFirst(), 0));
+            }
+            batch.send(session);
+        }
+    }
+
     /**
-     * Deletes a limited number of rows that are older than {@code ageMillis} by the database's
-     * clock. Returns whether more old rows may remain.
+     * Deletes a limited number of rows that are older than a time. Returns whether more old rows
+     * may remain.
      *
      * @param kept the numbers of the rows that must stay, however old they are
      */
-    public boolean purge(Session session, long ageMillis, Set<Long> kept) throws SQLException {
-        long now = session.number("SELECT " + session.dialect().nowSeconds()) * 1000;
-        StringJoiner unkept = new StringJoiner(", ", " AND nid NOT IN (", ")").setEmptyValue("");
-        kept.forEach(number -> unkept.add(number.toString()));
-        String old = "gmt_modified < " + columns.urlZone().place() + unkept;
+    public boolean purge(Session session, long beforeMillis, Set<Long> kept) throws SQLException {
+        String old = "gmt_modified < " + columns.urlZone().place() + except(kept);
         String delete = session.dialect().deleteSome(NAME, "nid", old, DELETED_AT_ONCE);
-        int count = session.update(delete, columns.urlZone().value(now - ageMillis));
-        return count == DELETED_AT_ONCE;
+        return session.update(delete, time(beforeMillis)) == DELETED_AT_ONCE;
     }
 }

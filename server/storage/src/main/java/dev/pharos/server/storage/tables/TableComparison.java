@@ -150,6 +150,19 @@ public final class TableComparison {
         return new Differences(missing, hasChanges || !ignored.containsAll(unknown));
     }
 
+    /** Returns whether two versions have the same type and the same metadata. */
+    public static boolean hasSameFields(Configuration one, Configuration other) {
+        var aligned =
+                new Configuration(
+                        one.key(),
+                        one.id(),
+                        other.content(),
+                        other.metadata(),
+                        one.created(),
+                        one.modified());
+        return Attributes.of(one).equals(Attributes.of(aligned));
+    }
+
     private void add(FormalTable.Summary row) {
         var preference = Comparator.comparing(FormalTable.Summary::stored, FormalTable.PREFERENCE);
         rows.merge(row.stored().config().key(), row, BinaryOperator.maxBy(preference));

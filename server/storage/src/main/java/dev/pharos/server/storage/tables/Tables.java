@@ -288,6 +288,17 @@ public final class Tables {
         }
     }
 
+    /** Writes history rows that belong to no command. The change log must be locked. */
+    public void record(Session session, List<HistoryRow.RowWithBody> rows) throws SQLException {
+        Sequences.advance(session);
+        history.writeAll(session, rows, tenants);
+    }
+
+    /** Returns the configurations whose main version has a history row with a higher number. */
+    public Set<ConfigKey> changedAfter(Session session, long row) throws SQLException {
+        return history.changedAfter(session, row);
+    }
+
     private static WrittenChange done(long revision, RowId id, RowId row, ConfigCommand command) {
         return new WrittenChange(
                 new ConfigOutcome.Done(revision), revision, id, row, command.atMillis());

@@ -272,15 +272,6 @@ public final class ConfigLog {
         }
     }
 
-    /**
-     * Returns whether the history is so large that its limits may have removed rows. The margin is
-     * wide, because the history can shrink again after it was trimmed.
-     */
-    public boolean mayHaveTrimmedHistory() {
-        return stateMachine.historyBytes() > historyRows() / 4
-                || stateMachine.historySize() > limits.historyContents() / 4;
-    }
-
     private long historyRows() {
         return Math.min(limits.historyRows(), memory.clusterLimits().history());
     }

@@ -1,0 +1,149 @@
+package dev.pharos.server.storage.recovery;
+
+import dev.pharos.core.config.Author;
+import dev.pharos.core.config.ConfigState.Snapshot;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.HistoryGap;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.config.HistoryRow.Operation;
+import dev.pharos.core.model.BuiltInUsers;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.spi.store.Decryption;
+import dev.pharos.server.storage.changelog.ChangeLog;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.WriteBatch;
+import dev.pharos.server.storage.tables.TableComparison;
+import dev.pharos.server.storage.tables.Tables;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The changes that a reload has found in the tables, and that have no history rows. They come from
+ * SQL, from a dump, or from a failover to a server that lacks changes. The node still has the
+ * replaced versions, and writes them into the history, so that a rollback can restore them.
+ *
+ * @param gap present if the history itself has lost rows. It gets its end when it is written.
+ * @param lastRow the number of the newest history row at the time of the reload
+ */
+public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, long lastRow) {
+    private static final Author AUTHOR = new Author(BuiltInUsers.DATABASE, "");
+
+    /** A change of a main version, with the version that its history row holds. */
+    public record Change(Operation operation, Configuration version) {}
+
+    /**
+     * Compares the served configurations with the tables. Returns empty if there is nothing to
+     * record.
+     *
+     * @param hasLostCommands whether the change log lacks commands that this node has applied
+     */
+    public static Optional<ObservedChanges> between(
+            Snapshot served, Snapshot tables, Decryption decryption, boolean hasLostCommands) {
+        Set<RowIdentity> known =
+                served.history().stream().map(RowIdentity::of).collect(Collectors.toSet());
+        Map<Boolean, List<HistoryRow>> rows =
+                tables.history().stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        row -> known.contains(RowIdentity.of(row))));
+        List<HistoryRow> common = rows.getOrDefault(true, List.of());
+        List<HistoryRow> unknown = rows.getOrDefault(false, List.of());
+        long knownMillis = HistoryGap.after(served.history().stream(), 0).knownMillis();
+        if (unknown.stream()
+                .flatMap(row -> HistoryGap.of(row).stream())
+                .anyMatch(recorded -> recorded.endMillis() >= knownMillis)) {
+            return Optional.empty(); // Another node, or a restore, has recorded the loss.
+        }
+        Optional<HistoryGap> gap =
+                hasLostCommands || hasLostRows(served, tables, common)
+                        ? Optional.of(HistoryGap.after(common.stream(), 0))
+                        : Optional.empty();
+        List<Change> changes = changes(served, tables, decryption, unknown);
+        return changes.isEmpty() && gap.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ObservedChanges(changes, gap, tables.counters().row()));
+    }
+
+    /** A reload reads only the newest rows, so an older row may still exist. */
+    private static boolean hasLostRows(Snapshot served, Snapshot tables, List<HistoryRow> common) {
+        long newest = served.history().stream().mapToLong(HistoryRow::number).max().orElse(0);
+        long oldestLoaded = tables.history().stream().mapToLong(HistoryRow::number).min().orElse(1);
+        return newest >= oldestLoaded && common.stream().noneMatch(row -> row.number() == newest);
+    }
+
+    private static List<Change> changes(
+            Snapshot served, Snapshot tables, Decryption decryption, List<HistoryRow> unknown) {
+        Set<ConfigKey> replaced =
+                formal(ReplacedVersions.between(served, tables, decryption).views()).keySet();
+        Set<ConfigKey> withNewRows =
+                unknown.stream()
+                        .filter(row -> row.gray().isEmpty())
+                        .map(HistoryRow::key)
+                        .collect(Collectors.toSet());
+        Map<ConfigKey, Configuration> left = formal(tables.views());
+        List<Change> changes = new ArrayList<>();
+        for (Configuration before : formal(served.views()).values()) {
+            Configuration now = left.remove(before.key());
+            if (replaced.contains(before.key())
+                    || (!withNewRows.contains(before.key())
+                            && (now == null || !TableComparison.hasSameFields(before, now)))) {
+                changes.add(new Change(now == null ? Operation.DELETE : Operation.UPDATE, before));
+            }
+        }
+        left.keySet().removeAll(withNewRows);
+        left.values().forEach(now -> changes.add(new Change(Operation.INSERT, now)));
+        return changes;
+    }
+
+    private static Map<ConfigKey, Configuration> formal(List<ConfigView> views) {
+        Map<ConfigKey, Configuration> all = new TreeMap<>();
+        views.forEach(view -> view.formal().ifPresent(one -> all.put(view.key(), one)));
+        return all;
+    }
+
+    /**
+     * Writes the rows, commits, and makes all nodes reload the tables. Every node has found the
+     * same changes, so a configuration that has got a row since the reload is left out.
+     */
+    public void write(Session session, Tables tables) throws SQLException {
+        session.rollback(); // The queries below must see everything that was committed before the
+        // lock.
+        ChangeLog.Head head = ChangeLog.lock(session);
+        Set<ConfigKey> recorded = tables.changedAfter(session, lastRow);
+        var stamp = new Configuration.AuditStamp(AUTHOR, head.nowMillis());
+        List<HistoryRow.RowWithBody> rows =
+                Stream.concat(
+                                gap.stream()
+                                        .map(
+                                                one ->
+                                                        new HistoryGap(
+                                                                        one.knownMillis(),
+                                                                        head.nowMillis())
+                                                                .row()),
+                                changes.stream()
+                                        .map(
+                                                one ->
+                                                        HistoryRow.RowWithBody.unnumbered(
+                                                                one.operation(),
+                                                                one.version(),
+                                                                stamp)))
+                        .filter(one -> !recorded.contains(one.row().key()))
+                        .toList();
+        if (rows.isEmpty()) {
+            session.rollback();
+            return;
+        }
+        tables.record(session, rows);
+        WriteBatch end = new WriteBatch(session.dialect());
+        ChangeLog.advance(end, head.revision() + 1);
+        end.commit(session);
+    }
+}
