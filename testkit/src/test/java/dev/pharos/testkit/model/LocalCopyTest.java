@@ -34,7 +34,7 @@ final class LocalCopyTest {
             database.dump();
             api.request("POST", "/v3/admin/cs/config")
                     .of(new Model.ConfigName(Model.PUBLIC, "lost.txt"))
-                    .with("content", "lost")
+                    .with("content", "lost text")
                     .send()
                     .expect(true);
             await().ignoreExceptions()
@@ -43,11 +43,11 @@ final class LocalCopyTest {
                                 node.hurry(10);
                                 return saved.call();
                             },
-                            seen -> seen.contains("lost.txt"));
+                            seen -> seen.contains("lost text"));
 
             database.loadDump();
 
-            await().until(saved, text -> !text.contains("lost.txt"));
+            await().until(saved, text -> !text.contains("lost text"));
         }
     }
 }
