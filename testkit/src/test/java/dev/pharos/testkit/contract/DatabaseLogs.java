@@ -3,6 +3,7 @@ package dev.pharos.testkit.contract;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.bootstrap.storage.ChangeLogCodec;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.spi.Deadline;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -91,6 +93,11 @@ public final class DatabaseLogs {
 
     /** State of a handler that only records commands. */
     private static final class NoState implements ConfigReplica {
+        @Override
+        public CompletionStage<ConfigState.Snapshot> snapshot(Set<ConfigKey> keys) {
+            return snapshot();
+        }
+
         @Override
         public Decryption decryption() {
             return (_, content) -> content;

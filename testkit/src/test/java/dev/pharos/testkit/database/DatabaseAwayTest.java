@@ -244,6 +244,10 @@ final class DatabaseAwayTest {
 
     @Test
     void memberMayLackConfigurationsIfOnlyTheStandbyFailsAtOnce() throws Exception {
+        try (StorageNode first = node()) {
+            // A first start would refuse an empty database, because the other address fails.
+            first.publish("a", "one");
+        }
         try (DatabaseProxy proxy = DatabaseProxy.start(server.port())) {
             String master = server.url("nacos").replace(":" + server.port(), ":" + proxy.port());
             try (StorageNode member =

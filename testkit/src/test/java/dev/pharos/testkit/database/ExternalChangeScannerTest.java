@@ -17,6 +17,24 @@ final class ExternalChangeScannerTest {
     @TempDir private Path folder;
 
     @Test
+    void keepsAVersionThatSqlHasReplacedJustBeforeAPublication() throws Exception {
+        try (MariaDb server = MariaDb.start(folder.resolve("db"))) {
+            NacosDatabase.create(server);
+            try (StorageNode node = StorageNode.start(StorageNode.settings(server, MariaDb.USER))) {
+                node.publish("a", "first");
+                node.publish("a", "good");
+
+                server.run("nacos", "UPDATE config_info SET content = 'by hand'");
+                node.publish("a", "later");
+
+                assertThat(server.rows("nacos", "SELECT content FROM his_config_info ORDER BY nid"))
+                        .extracting(List::getFirst)
+                        .containsExactly("first", "first", "good", "by hand");
+            }
+        }
+    }
+
+    @Test
     void servesWhatOthersChangeInTheTables() {
         try (MariaDb server = MariaDb.start(folder.resolve("db"))) {
             NacosDatabase.create(server);
@@ -42,9 +60,11 @@ final class ExternalChangeScannerTest {
                                     assertThat(curl.tryRead("g", "added").body())
                                             .isEqualTo("by a Nacos");
                                 });
-                assertThat(server.rows("nacos", "SELECT op_type FROM his_config_info"))
-                        .as("history of the three publishes alone")
-                        .hasSize(3);
+                String observed =
+                        "SELECT op_type, content FROM his_config_info WHERE src_user = '(database)' ORDER BY data_id";
+                await().until(
+                                () -> server.rows("nacos", observed),
+                                List.of(List.of("I", "by a Nacos"), List.of("U", "ours"))::equals);
                 assertThat(SetAside.contents(node)).containsExactly(entry("g/edited", "ours"));
 
                 server.run(

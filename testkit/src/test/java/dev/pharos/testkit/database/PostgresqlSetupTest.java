@@ -246,7 +246,7 @@ final class PostgresqlSetupTest {
     }
 
     @Test
-    void servesAnOutdatedReplicaBehindPgBouncerOnlyAfterItsPromotion() throws Exception {
+    void servesAnOutdatedReplicaBehindPgBouncerOnlyAfterAnOperatorsDecision() throws Exception {
         Tools.require("pgbouncer");
         try (PostgreSql replica = server.startReplica(folder);
                 PgBouncer pooler = new PgBouncer(server);
@@ -264,6 +264,10 @@ final class PostgresqlSetupTest {
             assertThat(node.text("a")).isEqualTo("not copied");
 
             replica.run("SELECT pg_promote()");
+            node.awaitRefusal("write-back");
+            assertThat(node.text("a")).isEqualTo("not copied");
+
+            node.log().recovery().acceptLoss();
             node.awaitText("a", "copied");
             assertThat(node.findings().now())
                     .extracting(Findings.Finding::kind)

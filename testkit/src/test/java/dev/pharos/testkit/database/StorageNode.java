@@ -40,6 +40,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -234,6 +235,11 @@ final class StorageNode implements AutoCloseable {
         @Override
         public CompletionStage<ConfigState.Snapshot> snapshot() {
             return replica.snapshot();
+        }
+
+        @Override
+        public CompletionStage<ConfigState.Snapshot> snapshot(Set<ConfigKey> keys) {
+            return replica.snapshot(keys);
         }
 
         @Override

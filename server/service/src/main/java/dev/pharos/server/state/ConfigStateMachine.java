@@ -195,6 +195,11 @@ public final class ConfigStateMachine implements ConfigReplica {
     }
 
     @Override
+    public CompletionStage<ConfigState.Snapshot> snapshot(Set<ConfigKey> keys) {
+        return queue.deliver(() -> state.snapshot(keys));
+    }
+
+    @Override
     public CompletionStage<Long> restore(ConfigState.Snapshot snapshot) {
         return queue.deliver(
                 () -> {

@@ -2,6 +2,7 @@ package dev.pharos.server.storage;
 
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import dev.pharos.server.spi.log.Freshness;
@@ -13,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -129,18 +131,29 @@ public record DatabasePeers(
         int size = Math.max(members.getAsInt(), all.size() + 1);
         List<NodeId> running = all.stream().filter(node -> !network.isStopped(node)).toList();
         Map<String, ServerUse> uses = new ConcurrentHashMap<>();
+        AtomicInteger refusing = new AtomicInteger();
         running.stream()
                 .filter(network::reaches)
                 .map(
                         node ->
                                 askServer(node, newPrimary)
                                         .thenAccept(use -> uses.put(network.nameOf(node), use))
-                                        .exceptionally(_ -> null)
+                                        .exceptionally(
+                                                failure -> {
+                                                    // A node that uses no database has answered
+                                                    // too.
+                                                    if (StageFailures.cause(failure)
+                                                            instanceof
+                                                            PeerNetwork.FailureException) {
+                                                        refusing.incrementAndGet();
+                                                    }
+                                                    return null;
+                                                })
                                         .toCompletableFuture())
                 .toList()
                 .forEach(CompletableFuture::join);
         int stopped = all.size() - running.size();
-        return new PeerAnswers(uses, size - 1 - stopped - uses.size(), size);
+        return new PeerAnswers(uses, size - 1 - stopped - uses.size() - refusing.get(), size);
     }
 
     private CompletionStage<ServerUse> askServer(NodeId node, OptionalLong newPrimary) {

@@ -1,6 +1,8 @@
 package dev.pharos.server.spi.store;
 
 import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.model.ConfigKey;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -10,6 +12,9 @@ import java.util.concurrent.CompletionStage;
 public interface ConfigReplica {
     /** Returns the state after all commands submitted so far. */
     CompletionStage<ConfigState.Snapshot> snapshot();
+
+    /** Like {@link #snapshot()}, with only these configurations and their newest history rows. */
+    CompletionStage<ConfigState.Snapshot> snapshot(Set<ConfigKey> keys);
 
     /** Returns the memory that the configurations use, in bytes. */
     long bytes();

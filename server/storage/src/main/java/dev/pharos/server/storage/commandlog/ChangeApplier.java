@@ -3,6 +3,7 @@ package dev.pharos.server.storage.commandlog;
 import dev.pharos.core.config.CommitStamp;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommitHandler;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
@@ -365,6 +367,13 @@ public final class ChangeApplier {
         loads++;
         copy = Optional.empty();
         afterLoad.run();
+    }
+
+    /** Writes into the history what SQL has changed in the rows that a transaction has locked. */
+    void recordOverwritten(Tables.Transaction to, Set<ConfigKey> keys) throws SQLException {
+        ConfigState.Snapshot served =
+                dependencies.replica().snapshot(keys).toCompletableFuture().join();
+        ObservedChanges.recordOverwritten(to, tables(), keys, served);
     }
 
     /**

@@ -301,6 +301,7 @@ final class GroupWriter {
         if (!keys.isEmpty() && transaction.rows().isEmpty()) {
             requireFilled(session);
         }
+        applier.recordOverwritten(transaction, keys);
         // This node has the lock now.
         status.rests();
         long revision = head.revision();

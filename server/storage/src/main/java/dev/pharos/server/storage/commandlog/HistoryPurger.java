@@ -28,7 +28,6 @@ final class HistoryPurger implements AutoCloseable {
     }
 
     void purge(PurgeHistory command) {
-
         try (Session session = connector.open()) {
             TableColumns columns = TableColumns.read(session);
             HistoryTable history = new HistoryTable(columns);

@@ -110,12 +110,55 @@ public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, lo
     }
 
     /**
+     * Records the changes by SQL in the rows that a transaction is about to overwrite. No reload
+     * could find these changes later.
+     *
+     * @param served this node's versions of the locked configurations
+     */
+    public static void recordOverwritten(
+            Tables.Transaction to, Tables tables, Set<ConfigKey> keys, Snapshot served)
+            throws SQLException {
+        Map<ConfigKey, Configuration> known = formal(served.views());
+        var stamp = new Configuration.AuditStamp(AUTHOR, to.head().nowMillis());
+        List<HistoryRow.RowWithBody> rows = new ArrayList<>();
+        for (ConfigKey key : keys) {
+            Optional<Configuration> before = Optional.ofNullable(known.get(key));
+            Optional<Configuration> now = to.formal(key);
+            if (md5(before).equals(md5(now))) {
+                continue;
+            }
+            long newestRow =
+                    served.history().stream()
+                            .filter(row -> row.key().equals(key))
+                            .mapToLong(HistoryRow::number)
+                            .max()
+                            .orElse(0);
+            if (!tables.isChangedAfter(to.session(), key, newestRow)) {
+                Operation operation =
+                        before.isEmpty()
+                                ? Operation.INSERT
+                                : now.isEmpty() ? Operation.DELETE : Operation.UPDATE;
+                rows.add(
+                        HistoryRow.RowWithBody.unnumbered(
+                                operation, before.or(() -> now).orElseThrow(), stamp));
+            }
+        }
+        if (!rows.isEmpty()) {
+            tables.record(to.session(), rows);
+        }
+    }
+
+    private static Optional<String> md5(Optional<Configuration> config) {
+        return config.map(one -> one.content().md5());
+    }
+
+    /**
      * Writes the rows, commits, and makes all nodes reload the tables. Every node has found the
      * same changes, so a configuration that has got a row since the reload is left out.
      */
     public void write(Session session, Tables tables) throws SQLException {
-        session.rollback(); // The queries below must see everything that was committed before the
-        // lock.
+        // The queries below must see everything that was committed before the lock.
+        session.rollback();
         ChangeLog.Head head = ChangeLog.lock(session);
         Set<ConfigKey> recorded = tables.changedAfter(session, lastRow);
         var stamp = new Configuration.AuditStamp(AUTHOR, head.nowMillis());

@@ -154,7 +154,7 @@ public final class Tables {
             ChangeLog.Head head,
             Map<ConfigKey, List<FormalTable.Stored>> rows) {
 
-        Optional<Configuration> formal(ConfigKey key) {
+        public Optional<Configuration> formal(ConfigKey key) {
             return rows.getOrDefault(key, List.of()).stream()
                     .filter(FormalTable.Stored::isServable)
                     .findFirst()
@@ -297,6 +297,20 @@ public final class Tables {
     /** Returns the configurations whose main version has a history row with a higher number. */
     public Set<ConfigKey> changedAfter(Session session, long row) throws SQLException {
         return history.changedAfter(session, row);
+    }
+
+    /** Like {@link #changedAfter}, for one configuration. */
+    public boolean isChangedAfter(Session session, ConfigKey key, long row) throws SQLException {
+        List<HistoryRow> later = new ArrayList<>();
+        history.scan(
+                session,
+                key,
+                one -> {
+                    if (one.number() > row && one.gray().isEmpty()) {
+                        later.add(one);
+                    }
+                });
+        return !later.isEmpty();
     }
 
     private static WrittenChange done(long revision, RowId id, RowId row, ConfigCommand command) {
