@@ -61,7 +61,8 @@ final class ExternalChangeScannerTest {
                                             .isEqualTo("by a Nacos");
                                 });
                 String observed =
-                        "SELECT op_type, content FROM his_config_info WHERE src_user = '(database)' ORDER BY data_id";
+                        "SELECT op_type, content FROM his_config_info WHERE src_user ="
+                                + " '(database)' ORDER BY data_id";
                 await().until(
                                 () -> server.rows("nacos", observed),
                                 List.of(List.of("I", "by a Nacos"), List.of("U", "ours"))::equals);

@@ -157,7 +157,8 @@ public record DeliveryWait(
             Phrase away = new Phrase("; the client was notified, but has not polled again yet");
             Phrase pending =
                     new Phrase(
-                            "; the client has not listened since it has connected, and its SDK may need some minutes for that");
+                            "; the client has not listened since it has connected, and"
+                                    + " its SDK may need some minutes for that");
             lines.add(one.away() ? line.plus(away) : one.pending() ? line.plus(pending) : line);
         }
         int unnamed = delivery.outdated() - delivery.lagging().size();

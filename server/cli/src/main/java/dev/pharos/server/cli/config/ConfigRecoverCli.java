@@ -204,13 +204,16 @@ final class ConfigRecoverCli implements Callable<Integer> {
         if (preview.pendingClients() > 0) {
             command.note(
                     new Phrase(
-                                    "pharos: the result is incomplete, because {count} {count:client has|clients have} not listened again yet. Repeat the command in five minutes")
+                                    "pharos: the result is incomplete, because {count}"
+                                            + " {count:client has|clients have} not listened again"
+                                            + " yet. Repeat the command in five minutes")
                             .with("count", preview.pendingClients()));
         }
         if (preview.overflowed()) {
             command.note(
                     new Phrase(
-                            "pharos: the result is incomplete, because the limits of holds were reached"));
+                            "pharos: the result is incomplete, because the limits of"
+                                    + " holds were reached"));
         }
         return preview.silentNodes().isEmpty()
                 && preview.pendingClients() == 0

@@ -279,7 +279,9 @@ public final class ConfigService {
                         new Phrase("configuration"),
                         key,
                         new Phrase(
-                                "it is held, because this application may have a content that the store has lost; see `pharos config recover`")));
+                                "it is held, because this application may have a"
+                                        + " content that the store has lost; see `pharos config"
+                                        + " recover`")));
     }
 
     /**

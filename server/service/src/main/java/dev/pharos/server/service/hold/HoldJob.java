@@ -185,7 +185,8 @@ public final class HoldJob implements AutoCloseable {
         Phrase limit =
                 held.hasOverflowed()
                         ? new Phrase(
-                                ". The limits of holds were reached, so further configurations or applications are not protected")
+                                ". The limits of holds were reached, so further"
+                                        + " configurations or applications are not protected")
                         : Phrase.EMPTY;
         return describe(holds.size(), names.plus(limit))
                 .naming(

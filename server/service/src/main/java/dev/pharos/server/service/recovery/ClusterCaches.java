@@ -129,7 +129,9 @@ public record ClusterCaches(
                             .toList();
             if (holders.isEmpty()) {
                 return new Phrase(
-                        "no client listens with this content now. The client has stopped, only reads the configuration, or exceeds the limit of 10,000 listeners on one connection");
+                        "no client listens with this content now. The client has"
+                                + " stopped, only reads the configuration, or exceeds the limit of"
+                                + " 10,000 listeners on one connection");
             }
             if (!mayAnswer(wanted)) {
                 return new Phrase("only the Java SDK 2.0 or later can return its contents");

@@ -765,10 +765,14 @@ public enum FindingKind {
     LISTENERS_PENDING(
             WARNING,
             OBSERVER,
-            "some clients ({count} in total) have not listened since they have connected, so they may miss changes of configurations.\n"
-                    + "After a reconnect, the Go SDK before 2.3 waits up to five minutes before it listens again, and the Rust SDK waits one minute. Some of these clients have the addresses {addresses}",
+            "some clients ({count} in total) have not listened since they have"
+                    + " connected, so they may miss changes of configurations.\n"
+                    + "After a reconnect, the Go SDK before 2.3 waits up to five"
+                    + " minutes before it listens again, and the Rust SDK waits one"
+                    + " minute. Some of these clients have the addresses {addresses}",
             "keep these applications running, and wait. Upgrade the Go SDK to 2.3 or later.\n"
-                    + "This finding disappears when the clients listen, or when their time is over. A client that only reads causes it too"),
+                    + "This finding disappears when the clients listen, or when their"
+                    + " time is over. A client that only reads causes it too"),
     RECEIVERS_LOST(
             BROKEN,
             CLUSTER,
