@@ -26,7 +26,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -94,8 +93,8 @@ public final class DatabaseLogs {
     /** State of a handler that only records commands. */
     private static final class NoState implements ConfigReplica {
         @Override
-        public CompletionStage<ConfigState.Snapshot> snapshot(Set<ConfigKey> keys) {
-            return snapshot();
+        public CompletionStage<Boolean> has(Map<ConfigKey, String> md5s) {
+            return CompletableFuture.completedStage(true);
         }
 
         @Override

@@ -239,6 +239,31 @@ final class DatabaseFailoverFaultIT {
     }
 
     @Test
+    void aNewEmptyServerRemovesNoAccount() {
+        try (ReplicatedPair pair = ReplicatedPair.start(DatabaseKind.MYSQL, folder);
+                NodeProcess node =
+                        NodeProcess.start(
+                                folder.resolve("node"),
+                                flags(List.of(pair.first(), pair.second())))) {
+            String data = "--data=" + node.folder().resolve("data");
+            String users = "SELECT username FROM users WHERE username IN ('ann', 'boss')";
+            node.curl().publishUntilAccepted("g", "a", "one");
+            assertThat(Cli.run("user", "add", "boss", "--admin", data).status()).isZero();
+            assertThat(Cli.run("user", "add", "ann", data).status()).isZero();
+            await().until(() -> pair.second().rows("nacos", users), rows -> rows.size() == 2);
+            pair.second().promote();
+            pair.second().recreate("nacos");
+            NacosDatabase.create(pair.second());
+
+            pair.first().kill();
+            runRemedy(List.of(node));
+
+            await().until(() -> pair.second().rows("nacos", users), rows -> rows.size() == 2);
+            assertThat(Cli.run("user", "list", data).text()).contains("ann", "boss");
+        }
+    }
+
+    @Test
     void lastNodePublishesOnlyIfTheOtherNodesHaveStopped() {
         try (ReplicatedPair pair = ReplicatedPair.start(DatabaseKind.MYSQL, folder);
                 NodeCluster cluster = start(List.of(pair.first()))) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.nio.file.Path;
@@ -30,6 +31,35 @@ final class ExternalChangeScannerTest {
                 assertThat(server.rows("nacos", "SELECT content FROM his_config_info ORDER BY nid"))
                         .extracting(List::getFirst)
                         .containsExactly("first", "first", "good", "by hand");
+            }
+        }
+    }
+
+    @Test
+    void aRollbackFindsAChangeThatNoScanHasSeenYet() {
+        try (MariaDb server = MariaDb.start(folder.resolve("db"))) {
+            NacosDatabase.create(server);
+            try (NodeProcess node =
+                    NodeProcess.start(folder.resolve("node"), NacosDatabase.flags(server))) {
+                node.curl().publish("g", "a", "host=1");
+                node.curl().publish("g", "marker", "x");
+                String entry =
+                        server.rows("nacos", "SELECT MAX(nid) FROM his_config_info")
+                                .getFirst()
+                                .getFirst();
+                server.run(
+                        "nacos", "UPDATE config_info SET content = 'host=2' WHERE data_id = 'a'");
+
+                String data = "--data=" + node.folder().resolve("data");
+                Cli.Result result =
+                        Cli.run("config", "rollback", "--to-entry", entry, "a", "--apply", data);
+
+                assertThat(result.status()).as(result.text()).isZero();
+                assertThat(
+                                server.rows(
+                                        "nacos",
+                                        "SELECT content FROM config_info WHERE data_id = 'a'"))
+                        .containsExactly(List.of("host=1"));
             }
         }
     }

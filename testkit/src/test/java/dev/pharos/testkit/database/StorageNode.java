@@ -40,7 +40,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -238,8 +237,8 @@ final class StorageNode implements AutoCloseable {
         }
 
         @Override
-        public CompletionStage<ConfigState.Snapshot> snapshot(Set<ConfigKey> keys) {
-            return replica.snapshot(keys);
+        public CompletionStage<Boolean> has(Map<ConfigKey, String> md5s) {
+            return replica.has(md5s);
         }
 
         @Override

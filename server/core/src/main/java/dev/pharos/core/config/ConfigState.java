@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -168,22 +167,6 @@ public final class ConfigState {
                 namespaces(),
                 new TreeMap<>(capacities),
                 receipt);
-    }
-
-    /** Returns only these configurations, each with the newest history row of its main version. */
-    public Snapshot snapshot(Set<ConfigKey> keys) {
-        return new Snapshot(
-                new Snapshot.Counters(revision, lastId, configHistory.lastNumber()),
-                keys.stream().flatMap(key -> view(key).stream()).toList(),
-                keys.stream()
-                        .flatMap(
-                                key ->
-                                        history(key).stream()
-                                                .filter(row -> row.gray().isEmpty())
-                                                .limit(1))
-                        .toList(),
-                List.of(),
-                Collections.emptySortedMap());
     }
 
     /** Replaces the state with a snapshot. All old and new configurations are marked as changed. */

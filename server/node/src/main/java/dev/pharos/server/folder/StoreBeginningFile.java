@@ -4,6 +4,7 @@ import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.service.hold.StoreKnowledge;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The file that records when the store of configurations began: when its first node started on an
@@ -12,7 +13,7 @@ import java.nio.file.Path;
 public record StoreBeginningFile(Path folder) {
     private static final String NAME = "store-began";
     private static final String EMPTY = "empty";
-    private static final String INTACT = "intact";
+    private static final String INTACT = "intact ";
     private static final String RESTORED = "restored";
 
     /** Records that the folder is empty. The node writes the time when it first takes clients. */
@@ -34,14 +35,21 @@ public record StoreBeginningFile(Path folder) {
     }
 
     /** Records that the new folder has found configurations in the database. */
-    public void markIntact() throws IOException {
-        AtomicFile.write(folder, NAME, INTACT);
+    public void markIntact(long nowMillis) throws IOException {
+        AtomicFile.write(folder, NAME, INTACT + nowMillis);
+    }
+
+    /** Returns the time of {@link #markIntact}. */
+    public Optional<Long> intactMillis() throws IOException {
+        return Optional.of(read())
+                .filter(text -> text.matches(INTACT + "\\d{1,18}"))
+                .map(text -> Long.valueOf(text.substring(INTACT.length())));
     }
 
     /** Returns the beginning for {@link StoreKnowledge}. At the first start, that is now. */
     public long begin(long nowMillis) throws IOException {
         String text = read();
-        if (text.isEmpty() || text.equals(INTACT)) {
+        if (text.isEmpty() || text.startsWith(INTACT)) {
             return text.isEmpty() ? StoreKnowledge.ESTABLISHED : StoreKnowledge.INTACT;
         }
         long stored = parse(text);
@@ -54,7 +62,7 @@ public record StoreBeginningFile(Path folder) {
     /** Returns whether the store began after this time, or has not begun yet. */
     public boolean isAfter(long millis) throws IOException {
         String text = read();
-        return !text.isEmpty() && !text.equals(INTACT) && parse(text) > millis;
+        return !text.isEmpty() && !text.startsWith(INTACT) && parse(text) > millis;
     }
 
     private String read() throws IOException {

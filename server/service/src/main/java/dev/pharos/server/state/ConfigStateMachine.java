@@ -39,6 +39,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -195,8 +196,17 @@ public final class ConfigStateMachine implements ConfigReplica {
     }
 
     @Override
-    public CompletionStage<ConfigState.Snapshot> snapshot(Set<ConfigKey> keys) {
-        return queue.deliver(() -> state.snapshot(keys));
+    public CompletionStage<Boolean> has(Map<ConfigKey, String> md5s) {
+        Function<ConfigKey, String> stored =
+                key ->
+                        state.view(key)
+                                .flatMap(ConfigView::formal)
+                                .map(one -> one.content().md5())
+                                .orElse(ConfigContent.NO_MD5);
+        return queue.deliver(
+                () ->
+                        md5s.keySet().stream()
+                                .allMatch(key -> stored.apply(key).equals(md5s.get(key))));
     }
 
     @Override

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * @param millis the time that has selected the cut, or else the time of that row
  * @param isByTime whether a time has selected the cut
  * @param hasOlderRow whether the history has a row before the cut. Rows expire and are trimmed
- *     oldest first, so all rows after the cut have then escaped these two limits.
+ *     oldest first, so no row after the cut has then expired or been trimmed.
  */
 public record HistoryCut(long number, long millis, boolean isByTime, boolean hasOlderRow) {
     /** The clock of a caller or of another node may be ahead by this much. */

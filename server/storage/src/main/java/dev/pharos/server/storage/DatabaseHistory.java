@@ -21,6 +21,9 @@ public interface DatabaseHistory extends ConfigHistoryStore {
      */
     void reconnect(int address);
 
+    /** Sets the scan of {@link dev.pharos.server.spi.store.HistoryArchive#recordOutsideChanges}. */
+    void setScan(Runnable scan);
+
     /** Sets the source of {@link dev.pharos.server.spi.store.HistoryArchive#outage}. */
     void setOutages(Supplier<Optional<FindingKind>> outages);
 }

@@ -73,7 +73,7 @@ record HoldFeature(NodeCore node) {
         }
     }
 
-    /** A database that has configurations shows no loss, so a new folder does not make it new. */
+    /** If the database has configurations, the store counts as intact, even with a new folder. */
     private boolean beginIfLoaded(StoreBeginningFile file) throws IOException {
         ConfigStateMachine configs = node.state().configs();
         if (configs.catchUpStatus().whyUnreadable().isPresent()) {
@@ -82,7 +82,7 @@ record HoldFeature(NodeCore node) {
         if (configs.configs().isEmpty()) {
             file.write(node.services().holds().held().store().beganMillis());
         } else {
-            file.markIntact();
+            file.markIntact(node.runtime().millis());
         }
         begin(Optional.of(file));
         return true;
@@ -93,6 +93,7 @@ record HoldFeature(NodeCore node) {
         StoreKnowledge store = node.services().holds().held().store();
         if (file.isPresent()) {
             store.setBeganMillis(file.get().begin(node.runtime().millis()));
+            store.setJoinedMillis(file.get().intactMillis());
         }
         node.cluster()
                 .ifPresent(

@@ -157,7 +157,8 @@ public record NodeServices(
                                 configService.history(),
                                 components.retention().history(),
                                 components.retention().versions(),
-                                () -> began(held.store())),
+                                () -> began(held.store()),
+                                held.store()::joinedMillis),
                         log.database().isPresent()),
                 memory);
     }

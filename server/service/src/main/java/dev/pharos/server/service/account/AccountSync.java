@@ -227,6 +227,9 @@ public final class AccountSync {
             // not deleted from the cluster.
             common.clear();
         }
+        if (common.isEmpty()) {
+            baselines.clear(); // They belong to the wiped tables, or to another database.
+        }
         Map<AccountItem, String> here = items(view);
         Map<AccountItem, String> there = AccountItem.of(found.users(), found.permissions());
         Set<String> excluded = excluded(found.users(), common, view);

@@ -207,8 +207,8 @@ public record AuditService(
                         oldest ->
                                 new Phrase(
                                                 "the audit trail has dropped its entries before"
-                                                        + " {time}, which are not about"
-                                                        + " configurations")
+                                                        + " {time}. That does not affect"
+                                                        + " the changes of configurations")
                                         .with("time", oldest.truncatedTo(ChronoUnit.SECONDS)));
     }
 

@@ -3,6 +3,7 @@ package dev.pharos.server.service.account;
 import dev.pharos.core.config.HistoryGap;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.store.HistoryArchive;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.HistoryCut;
 import dev.pharos.server.state.WholeHistory;
@@ -105,6 +106,12 @@ final class AuditedHistory {
                             "one listing cannot hold all changes of configurations; select a"
                                     + " shorter period"));
         }
+        if (wantsOlder && hasUnreadableRows()) {
+            reasons.add(
+                    new Phrase(
+                            "the database is unavailable, so older changes of"
+                                    + " configurations may be missing"));
+        }
         if (cut.filter(
                         one ->
                                 one.mayHaveExpired(audit.runtime().millis(), audit.retention())
@@ -158,6 +165,12 @@ final class AuditedHistory {
                         .filter(archive -> archive.outage().isEmpty())
                         .filter(archive -> archive.hasRowBefore(rows.firstKey(), Long.MAX_VALUE))
                         .isPresent();
+    }
+
+    private boolean hasUnreadableRows() {
+        return !rows.isEmpty()
+                && rows.firstKey() > 1
+                && configs.historyArchive().flatMap(HistoryArchive::outage).isPresent();
     }
 
     /** Counts the missing numbers. A data folder numbers its rows without gaps. */

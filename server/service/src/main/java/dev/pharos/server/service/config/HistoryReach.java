@@ -12,6 +12,7 @@ import dev.pharos.server.state.WholeHistory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Tells which changes after a cut the history may lack.
@@ -34,7 +35,10 @@ record HistoryReach(
         return new HistoryReach(
                 hasArchive,
                 gaps,
-                cut.isByTime() ? unknownAt(stored, gaps, cut.millis()) : Optional.empty(),
+                cut.isByTime()
+                        ? unknownAt(stored, gaps, cut.millis())
+                                .or(() -> beforeJoin(states, cut.millis()))
+                        : Optional.empty(),
                 removal(states, cut),
                 hasArchive ? Integer.MAX_VALUE : states.versionsMax());
     }
@@ -55,6 +59,31 @@ record HistoryReach(
                 .filter(gap -> gap.overlaps(millis, millis))
                 .findFirst()
                 .map(HistoryReach::lost);
+    }
+
+    /**
+     * A node with a new data folder cannot tell whether its database comes from an older dump. So
+     * it knows no state between the last row that it has found and its own start.
+     */
+    private static Optional<Unknown> beforeJoin(PastStates states, long millis) {
+        Optional<Long> joined = states.joined().get().filter(at -> millis < at - at % 1_000);
+        if (joined.isEmpty()) {
+            return Optional.empty();
+        }
+        long second = joined.get() / 1_000;
+        LongAdder later = new LongAdder();
+        WholeHistory.of(states.history().stateMachine())
+                .scan(millis, second * 1_000 - 1, _ -> later.increment());
+        Phrase reason =
+                new Phrase(
+                                "this node started with a new data folder at {time},"
+                                        + " and cannot tell whether the database had lost changes"
+                                        + " before that start. Choose that time, or use a node"
+                                        + " that has kept its data folder")
+                        .with("time", Instant.ofEpochSecond(second));
+        return later.sum() == 0
+                ? Optional.of(new Unknown(Cause.DATA_LOSS, reason))
+                : Optional.empty();
     }
 
     private static Optional<Unknown> removal(PastStates states, HistoryCut cut) {
@@ -105,8 +134,8 @@ record HistoryReach(
     }
 
     /**
-     * Returns the loss whose discovery has written a row. Such a row holds the last version before
-     * the loss, and the rows of the earlier versions are gone.
+     * If a node wrote this row when it found a loss, returns that loss. Such a row holds the last
+     * version before the loss, and the rows of the earlier versions are gone.
      */
     Optional<Unknown> lossOf(HistoryRow row) {
         return gaps.stream()

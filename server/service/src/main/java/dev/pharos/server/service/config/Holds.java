@@ -7,8 +7,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Tells which applications must not hear from the store, because they may have the last copy of a
- * configuration. Thread-safe and non-blocking.
+ * Tells which applications must not get the stored content, because they may have the last copy of
+ * a configuration. Thread-safe and non-blocking.
  */
 public interface Holds {
     /** Holds nothing. */

@@ -25,12 +25,14 @@ import java.util.function.Supplier;
  * @param retention the age at which history rows are removed
  * @param versionsMax the number of rows that a data folder keeps for each configuration
  * @param began returns the time at which the store began, if that is known
+ * @param joined returns the time at which this node's new data folder found a filled database
  */
 public record PastStates(
         ConfigHistoryService history,
         Duration retention,
         int versionsMax,
-        Supplier<Optional<Long>> began) {
+        Supplier<Optional<Long>> began,
+        Supplier<Optional<Long>> joined) {
 
     /**
      * One configuration at the former time.
@@ -89,7 +91,7 @@ public record PastStates(
                         configs.add(
                                 new Past(
                                         key,
-                                        one.state(reach),
+                                        one.state(reach, stored.lateRows()),
                                         one.users(),
                                         one.owner(),
                                         one.doubt(stored.lateRows()),

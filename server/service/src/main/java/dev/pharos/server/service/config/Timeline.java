@@ -82,13 +82,11 @@ final class Timeline {
                                 new Unknown(
                                         Cause.CLOCK,
                                         new Phrase(
-                                                        "the clocks disagree on whether its history"
-                                                                + " entry {entry} is older"
-                                                                + " than that"
-                                                                + " time, and the rollback"
-                                                                + " keeps that"
-                                                                + " change. To undo it too, use"
-                                                                + " --to-entry {entry}")
+                                                        "its history entry {entry} is dated"
+                                                                + " after that time, or has reached"
+                                                                + " this node after that time. The"
+                                                                + " rollback keeps that change. To undo"
+                                                                + " it too, use --to-entry {entry}")
                                                 .with("entry", row.number())));
     }
 
@@ -103,9 +101,31 @@ final class Timeline {
                         .isPresent();
     }
 
-    PastState state(HistoryReach reach) {
+    /**
+     * Returns a reason if the first undone change may be older than the time. Either its clock was
+     * slow, or the selected row comes from a fast clock. Only a late arrival proves a slow clock.
+     */
+    private Optional<Unknown> clockConflict(LateRows late) {
+        return firstSince
+                .filter(row -> undoesEarlierTime() && late.latestMillis(row) < cut.millis())
+                .map(
+                        _ ->
+                                new Unknown(
+                                        Cause.CLOCK,
+                                        new Phrase(
+                                                        "its change is dated before that"
+                                                                + " time, but follows the selected"
+                                                                + " entry {entry}, so a clock was"
+                                                                + " wrong. Find the first bad change"
+                                                                + " with `pharos audit`, and use"
+                                                                + " --to-entry")
+                                                .with("entry", cut.number())));
+    }
+
+    PastState state(HistoryReach reach, LateRows late) {
         Optional<Unknown> unknown =
                 reach.unknown()
+                        .or(() -> clockConflict(late))
                         .or(
                                 () ->
                                         firstSince

@@ -7,6 +7,7 @@ import dev.pharos.server.state.ConfigStateMachine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.SequencedSet;
 
 /**
@@ -32,6 +33,7 @@ public final class StoreKnowledge {
     private final ConfigStateMachine configs;
     private final Duration holdTime;
     private volatile long beganMillis = ESTABLISHED;
+    private volatile Optional<Long> joinedMillis = Optional.empty();
 
     /** The contents that this node has served, and that were replaced without a history row. */
     private final SequencedSet<Content> replaced = new LinkedHashSet<>();
@@ -50,6 +52,15 @@ public final class StoreKnowledge {
 
     public void setBeganMillis(long millis) {
         beganMillis = millis;
+    }
+
+    /** Returns when this node's new data folder found configurations in the database. */
+    public Optional<Long> joinedMillis() {
+        return joinedMillis;
+    }
+
+    public void setJoinedMillis(Optional<Long> millis) {
+        joinedMillis = millis;
     }
 
     /** Returns the time at which all holds end. */

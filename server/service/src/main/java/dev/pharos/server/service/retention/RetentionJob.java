@@ -52,8 +52,8 @@ public record RetentionJob(
         if (!leads.getAsBoolean()) {
             return;
         }
-        // The wall clock can only keep rows. It protects the numbers that a dump has made free
-        // again.
+        // A row must also be old by the wall clock. After a dump is loaded, new rows reuse old
+        // numbers, and would otherwise look old.
         long before =
                 Math.min(
                         age.removableBefore(spans(stored)),

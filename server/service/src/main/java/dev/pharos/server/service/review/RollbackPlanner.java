@@ -22,6 +22,7 @@ import dev.pharos.server.service.config.edit.InternalConfigs;
 import dev.pharos.server.service.config.edit.ProposedEdit;
 import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.store.HistoryArchive;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.HistoryCut;
 import java.time.Instant;
@@ -130,6 +131,10 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
     public Plan plan(Caller caller, Selection selection) {
         states.history().requireSomeRead(caller, selection.namespace());
         approved.catchUp();
+        states.history()
+                .stateMachine()
+                .historyArchive()
+                .ifPresent(HistoryArchive::recordOutsideChanges);
         HistoryCut cut = cut(selection.to());
         PastStates.Found found = states.before(cut, selection.namespace(), exactKeys(selection));
         List<Past> readable =

@@ -68,7 +68,9 @@ final class PastStatesTest {
                     WriteGuard.NONE);
     private final ConfigHistoryService history = new ConfigHistoryService(runtime, log, stored);
     private Optional<Long> began = Optional.empty();
-    private final PastStates states = new PastStates(history, RETENTION, VERSIONS, () -> began);
+    private Optional<Long> joined = Optional.empty();
+    private final PastStates states =
+            new PastStates(history, RETENTION, VERSIONS, () -> began, () -> joined);
 
     /** The clock starts at 0, which a history row uses for an unknown time. */
     @BeforeEach
@@ -225,6 +227,33 @@ final class PastStatesTest {
         HistoryCut entry = HistoryCut.before(stored, 4).orElseThrow();
         assertThat(List.of(at(entry, "fast"), at(entry, "wanted"), at(entry, "spoiled")))
                 .containsExactly("unchanged", "unchanged", "good");
+    }
+
+    @Test
+    void undoesNoGoodChangeBehindARowOfAFastClock() {
+        publish("wanted", "1");
+        long time = mark() + Duration.ofHours(1).toMillis();
+        publish("fast", "1", Duration.ofHours(1));
+        mark();
+        publish("wanted", "2");
+        runtime.pass(Duration.ofHours(2));
+
+        assertThat(at(time, "wanted")).isEqualTo("CLOCK");
+    }
+
+    @Test
+    void aNewDataFolderKnowsNoStateBetweenTheLastRowAndItsStart() {
+        publish("of the dump", "1");
+        long beforeLastRow = mark();
+        publish("of the dump", "2");
+        long afterLastRow = mark();
+        joined = Optional.of(mark());
+        long afterStart = mark();
+        publish("recovered", "1");
+
+        assertThat(at(afterLastRow, "recovered")).isEqualTo("DATA_LOSS");
+        assertThat(at(beforeLastRow, "of the dump")).isEqualTo("1");
+        assertThat(at(afterStart, "recovered")).isEqualTo("absent");
     }
 
     @Test

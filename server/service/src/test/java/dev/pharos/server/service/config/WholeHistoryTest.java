@@ -107,7 +107,8 @@ final class WholeHistoryTest {
     @Test
     void plansNoRollbackFromTheMemoryAlone() {
         archive.outage = Optional.of(FindingKind.DATABASE_UNREACHABLE);
-        var states = new PastStates(history, Duration.ofDays(1), 10, Optional::empty);
+        var states =
+                new PastStates(history, Duration.ofDays(1), 10, Optional::empty, Optional::empty);
         assertThatThrownBy(
                         () ->
                                 states.before(
@@ -128,6 +129,9 @@ final class WholeHistoryTest {
     }
 
     private static final class SlowArchive implements ConfigHistoryStore, HistoryArchive {
+        @Override
+        public void recordOutsideChanges() {}
+
         private Optional<FindingKind> outage = Optional.empty();
         private int scans;
 

@@ -2,7 +2,7 @@ package dev.pharos.server.spi.store;
 
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.model.ConfigKey;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -13,8 +13,11 @@ public interface ConfigReplica {
     /** Returns the state after all commands submitted so far. */
     CompletionStage<ConfigState.Snapshot> snapshot();
 
-    /** Like {@link #snapshot()}, with only these configurations and their newest history rows. */
-    CompletionStage<ConfigState.Snapshot> snapshot(Set<ConfigKey> keys);
+    /**
+     * Returns whether the main versions have these md5s in their stored form, after all commands
+     * submitted so far. An empty md5 stands for a missing configuration.
+     */
+    CompletionStage<Boolean> has(Map<ConfigKey, String> md5s);
 
     /** Returns the memory that the configurations use, in bytes. */
     long bytes();

@@ -53,6 +53,9 @@ public interface HistoryArchive {
     /** Returns the bodies of these rows by number, but leaves out the large bodies. */
     Map<Long, HistoryRow.Body> smallBodies(List<Long> numbers);
 
+    /** Compares the tables with this node now, and records the changes that others have made. */
+    void recordOutsideChanges();
+
     /** Returns the problem that the node reports about the database now. Never blocks or fails. */
     Optional<FindingKind> outage();
 }

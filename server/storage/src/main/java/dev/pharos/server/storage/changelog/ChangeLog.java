@@ -303,6 +303,22 @@ public record ChangeLog(CommandCodec codec) {
     }
 
     /**
+     * Like {@link #skip}, unless another node has skipped a revision after {@code seen}. With two
+     * skipped revisions, each node would think that it has missed a command.
+     */
+    public static void skipOnce(Session session, long seen) throws SQLException {
+        long head = lock(session).revision();
+        if (session.number("SELECT COUNT(*) FROM pharos_change WHERE revision > ?", seen)
+                < head - seen) {
+            session.rollback();
+            return;
+        }
+        WriteBatch batch = new WriteBatch(session.dialect());
+        advance(batch, head + 1);
+        batch.commit(session);
+    }
+
+    /**
      * Tests whether the database accepts writes, with an update that changes nothing. Fails if the
      * database is read-only.
      */

@@ -1,6 +1,7 @@
 package dev.pharos.server.storage.commandlog;
 
 import dev.pharos.core.config.CommitStamp;
+import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.model.ConfigKey;
@@ -26,7 +27,9 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -369,11 +372,31 @@ public final class ChangeApplier {
         afterLoad.run();
     }
 
-    /** Writes into the history what SQL has changed in the rows that a transaction has locked. */
-    void recordOverwritten(Tables.Transaction to, Set<ConfigKey> keys) throws SQLException {
-        ConfigState.Snapshot served =
-                dependencies.replica().snapshot(keys).toCompletableFuture().join();
-        ObservedChanges.recordOverwritten(to, tables(), keys, served);
+    /**
+     * Catches up with a transaction that has locked some configurations. If their rows were changed
+     * from outside Pharos, the history must get these changes before they are overwritten. The
+     * method then ends the transaction, reloads the tables, and returns false.
+     */
+    boolean isLevelWith(Tables.Transaction to, Set<ConfigKey> keys) throws SQLException {
+        catchUp(to.session(), to.head().revision());
+        Map<ConfigKey, String> md5s = new HashMap<>();
+        keys.forEach(
+                key ->
+                        md5s.put(
+                                key,
+                                to.formal(key)
+                                        .map(one -> one.content().md5())
+                                        .orElse(ConfigContent.NO_MD5)));
+        if (observed.isEmpty() && dependencies.replica().has(md5s).toCompletableFuture().join()) {
+            return true;
+        }
+        to.session().rollback();
+        if (observed.isEmpty()) {
+            ChangeLog.skipOnce(to.session(), to.head().revision());
+            follow(to.session());
+        }
+        recordObserved(to.session());
+        return false;
     }
 
     /**

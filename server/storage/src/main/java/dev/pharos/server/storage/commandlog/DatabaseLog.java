@@ -124,6 +124,7 @@ public final class DatabaseLog implements DatabaseStore {
     @Override
     public void keepInformed(DatabaseHistory history) {
         worker.onConnect(history::reconnect);
+        history.setScan(scanner::scanNow);
         history.setOutages(() -> worker.status().finding().map(Finding::kind));
     }
 

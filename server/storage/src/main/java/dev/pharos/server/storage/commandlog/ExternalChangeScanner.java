@@ -1,6 +1,9 @@
 package dev.pharos.server.storage.commandlog;
 
 import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.store.ConfigReplica;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
@@ -52,6 +56,8 @@ final class ExternalChangeScanner implements AutoCloseable {
      */
     private static final int UNCONFIRMED_MAX = 3;
 
+    private static final Duration REPEAT = Duration.ofMinutes(1);
+
     /** The interval between scans that compare the full contents. */
     private static final Duration CONTENT_INTERVAL = Duration.ofMinutes(30);
 
@@ -81,6 +87,10 @@ final class ExternalChangeScanner implements AutoCloseable {
     private int unconfirmedScans;
     private long contentNanos;
     private boolean hasComparedContent;
+
+    /** The time at which {@link #scanNow} last compared the contents. */
+    private OptionalLong askedNanos = OptionalLong.empty();
+
     private volatile boolean closed;
 
     ExternalChangeScanner(DatabaseLog log, DatabaseStore.Dependencies dependencies) {
@@ -116,7 +126,7 @@ final class ExternalChangeScanner implements AutoCloseable {
             if (lead()) {
                 scan(session.orElseThrow());
             }
-        } catch (SQLException | CompletionException e) {
+        } catch (SQLException | CompletionException | FaultException e) {
             // The database is unreachable. DatabaseWorker already reports that to the operator.
             LOG.debug("skipped the scan for external changes: {}", e.toString());
             giveUp();
@@ -157,15 +167,11 @@ final class ExternalChangeScanner implements AutoCloseable {
         long revision = ChangeLog.end(now).revision();
         TableComparison tables = new TableComparison(now, depth);
         report(tables.unreadable());
-        log.barrier().toCompletableFuture().join();
-        ConfigState.Snapshot state = replica.snapshot().toCompletableFuture().join();
-        Optional<Set<Object>> changedSince = changedBetween(revision, state.counters().revision());
-        if (changedSince.isEmpty()) {
-            now.rollback();
+        Optional<TableComparison.Differences> found = compare(now, revision, tables);
+        if (found.isEmpty()) {
             return;
         }
-        TableComparison.Differences differences = tables.with(state, changedSince.get());
-        now.rollback();
+        TableComparison.Differences differences = found.get();
         boolean isConfirmed = differences.missing().equals(missing);
         missing = differences.missing();
         if (!isConfirmed && !missing.isEmpty() && ++unconfirmedScans <= UNCONFIRMED_MAX) {
@@ -173,10 +179,7 @@ final class ExternalChangeScanner implements AutoCloseable {
         }
         unconfirmedScans = 0;
         if (differences.hasChanges() || !missing.isEmpty()) {
-            LOG.info(
-                    "the tables were changed from outside Pharos, so all configurations are"
-                            + " reloaded");
-            ChangeLog.skip(now);
+            reload(now, revision);
             missing = Set.of();
         }
         if (depth == TableComparison.Depth.CONTENT) {
@@ -187,6 +190,53 @@ final class ExternalChangeScanner implements AutoCloseable {
             reportOfNacos33(now);
         }
         checkHistory(now, depth);
+    }
+
+    /**
+     * Scans at once, and returns when the history has the changes that the scan has found. Throws
+     * an {@code Unavailable} fault if that is not possible.
+     */
+    synchronized void scanNow() {
+        // A large rollback plans many times, so it reads all contents only once a minute.
+        long nanos = log.runtime.nanos();
+        boolean isRepeated = askedNanos.stream().anyMatch(last -> nanos - last < REPEAT.toNanos());
+        try (Session now = log.writable.open()) {
+            now.set(SessionOption.ALLOW_IDLING);
+            long revision = ChangeLog.end(now).revision();
+            var tables =
+                    new TableComparison(now, isRepeated ? depth() : TableComparison.Depth.CONTENT);
+            if (compare(now, revision, tables)
+                    .filter(found -> found.hasChanges() || !found.missing().isEmpty())
+                    .isPresent()) {
+                reload(now, revision);
+            }
+        } catch (SQLException e) {
+            throw log.writable.unavailable(
+                    e, new Phrase("fix this error, then repeat the command"));
+        }
+        StageFailures.await(log.barrier());
+        askedNanos = isRepeated ? askedNanos : OptionalLong.of(nanos);
+    }
+
+    /**
+     * Returns the differences, or empty if the nodes have reloaded meanwhile. Ends the transaction.
+     */
+    private Optional<TableComparison.Differences> compare(
+            Session now, long revision, TableComparison tables) throws SQLException {
+        StageFailures.await(log.barrier());
+        ConfigState.Snapshot state = replica.snapshot().toCompletableFuture().join();
+        Optional<Set<Object>> changedSince = changedBetween(revision, state.counters().revision());
+        Optional<TableComparison.Differences> differences =
+                changedSince.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(tables.with(state, changedSince.get()));
+        now.rollback();
+        return differences;
+    }
+
+    private static void reload(Session now, long revision) throws SQLException {
+        LOG.info("the tables were changed from outside Pharos, so all configurations are reloaded");
+        ChangeLog.skipOnce(now, revision);
     }
 
     private void report(List<UnreadableRows> unreadable) {

@@ -295,13 +295,12 @@ final class GroupWriter {
                 }
             }
         }
-        Tables.Transaction transaction = applier.tables().beginImpatiently(session, keys);
-        ChangeLog.Head head = transaction.head();
-        applier.catchUp(session, head.revision());
-        if (!keys.isEmpty() && transaction.rows().isEmpty()) {
-            requireFilled(session);
+        Tables.Transaction transaction = begin(session, keys);
+        if (!applier.isLevelWith(transaction, keys)) {
+            transaction = begin(session, keys);
+            applier.catchUp(session, transaction.head().revision());
         }
-        applier.recordOverwritten(transaction, keys);
+        ChangeLog.Head head = transaction.head();
         // This node has the lock now.
         status.rests();
         long revision = head.revision();
@@ -329,6 +328,15 @@ final class GroupWriter {
         // the conflicting change from this node.
         List<Result> unwritten = results.stream().filter(one -> one.rows().isEmpty()).toList();
         var _ = applier.settled().whenComplete((_, _) -> unwritten.forEach(Result::answer));
+    }
+
+    private Tables.Transaction begin(Session session, Set<ConfigKey> keys) throws SQLException {
+        Tables.Transaction transaction = applier.tables().beginImpatiently(session, keys);
+        if (!keys.isEmpty() && transaction.rows().isEmpty()) {
+            applier.catchUp(session, transaction.head().revision());
+            requireFilled(session);
+        }
+        return transaction;
     }
 
     /**

@@ -19,7 +19,9 @@ import java.util.Optional;
  */
 record FailoverRule(int addresses, List<ServerState> servers, long databaseId, Primary primary) {
     static final Phrase UNREACHABLE =
-            new Phrase("it lacks the configurations, and another listed server is unreachable");
+            new Phrase(
+                    "it does not have this cluster's configurations, and another listed"
+                            + " server is unreachable");
     static final Phrase OUTSIDE_GROUP =
             new Phrase("it is not a synced or ONLINE member of a group that has a majority");
     static final Phrase REPLICA =
@@ -64,7 +66,7 @@ record FailoverRule(int addresses, List<ServerState> servers, long databaseId, P
         if (lacksData && !haveAllAnswered() && server.writers() == 0) {
             return new Verdict.Hold(server, UNREACHABLE);
         }
-        // A server outside its group gets no writes, unless it is the primary by its own name.
+        // A server outside its group gets no writes, unless an operator has chosen it.
         if (server.role() == Role.OUTSIDE_GROUP && !isPrimary) {
             return new Verdict.Hold(server, OUTSIDE_GROUP);
         }
@@ -97,8 +99,8 @@ record FailoverRule(int addresses, List<ServerState> servers, long databaseId, P
         if (addresses > 1 && !isProven && !isFirstChoice(server)) {
             return new Verdict.Hold(server, server.role() == Role.REPLICA ? REPLICA : UNPROVEN);
         }
-        // The server must have every change, and must know every failover. An operator's successor
-        // of the database need not know the failovers of the old database.
+        // The server must have every change, and must know every failover. If an operator has
+        // replaced the database, the new database need not have the old records of failovers.
         boolean hasMissedFailover =
                 server.recorded().term() < primary.term() && !server.recorded().succeeds(primary);
         if (primary.term() > 0 && (server.data() == Data.BEHIND || hasMissedFailover)) {

@@ -51,7 +51,7 @@ final class PeerAgreement {
     /** The server process to which this node has the permit to write. */
     private OptionalLong permit = OptionalLong.empty();
 
-    /** The only server to which this node may write, until a survey after the promise's end. */
+    /** The only server to which this node may write. The first survey after its end clears it. */
     private OptionalLong promised = OptionalLong.empty();
 
     private long promisedNanos;
@@ -180,7 +180,7 @@ final class PeerAgreement {
                             : answers.silent() == 0 && rule.addresses() == 1;
             return stillWrites(answers).or(() -> Optional.of(TOO_FEW).filter(_ -> !isAgreed));
         }
-        // A failover while this node was away would show at another server, or at the majority.
+        // If this node has missed a failover, another server or the majority knows about it.
         boolean isConfirmed =
                 !mayHaveMissedFailover
                         || server.role() == Role.MEMBER

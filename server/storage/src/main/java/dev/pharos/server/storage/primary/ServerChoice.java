@@ -65,8 +65,10 @@ public final class ServerChoice {
      * A connection for an operator's decision.
      *
      * @param primary the record that the transaction must write, if the decision is a failover
+     * @param hasAllChanges whether the server has this node's database, with every change
      */
-    public record Decision(Session session, Optional<Primary> primary) implements AutoCloseable {
+    public record Decision(Session session, Optional<Primary> primary, boolean hasAllChanges)
+            implements AutoCloseable {
         @Override
         public void close() {
             session.close();
@@ -306,6 +308,9 @@ public final class ServerChoice {
             agreement.obtainPromises(server.name());
             next = Optional.of(server.asPrimary(term + 1));
         }
-        return new Decision(open(server, Session.Progress.NONE), next);
+        boolean hasAllChanges =
+                server.recorded().databaseId() == rule.databaseId()
+                        && server.data() != ServerState.Data.BEHIND;
+        return new Decision(open(server, Session.Progress.NONE), next, hasAllChanges);
     }
 }

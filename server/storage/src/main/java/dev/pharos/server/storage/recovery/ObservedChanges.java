@@ -17,6 +17,7 @@ import dev.pharos.server.storage.tables.TableComparison;
 import dev.pharos.server.storage.tables.Tables;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,9 +84,17 @@ public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, lo
             Snapshot served, Snapshot tables, Decryption decryption, List<HistoryRow> unknown) {
         Set<ConfigKey> replaced =
                 formal(ReplacedVersions.between(served, tables, decryption).views()).keySet();
+        // An unknown row may also be an old row that the limits of the memory have dropped.
+        Map<ConfigKey, Long> newestKnown = new HashMap<>();
+        served.history().forEach(row -> newestKnown.merge(row.key(), row.number(), Math::max));
+        long oldestKnown = served.history().stream().mapToLong(HistoryRow::number).min().orElse(0);
         Set<ConfigKey> withNewRows =
                 unknown.stream()
                         .filter(row -> row.gray().isEmpty())
+                        .filter(
+                                row ->
+                                        row.number()
+                                                >= newestKnown.getOrDefault(row.key(), oldestKnown))
                         .map(HistoryRow::key)
                         .collect(Collectors.toSet());
         Map<ConfigKey, Configuration> left = formal(tables.views());
@@ -107,49 +116,6 @@ public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, lo
         Map<ConfigKey, Configuration> all = new TreeMap<>();
         views.forEach(view -> view.formal().ifPresent(one -> all.put(view.key(), one)));
         return all;
-    }
-
-    /**
-     * Records the changes by SQL in the rows that a transaction is about to overwrite. No reload
-     * could find these changes later.
-     *
-     * @param served this node's versions of the locked configurations
-     */
-    public static void recordOverwritten(
-            Tables.Transaction to, Tables tables, Set<ConfigKey> keys, Snapshot served)
-            throws SQLException {
-        Map<ConfigKey, Configuration> known = formal(served.views());
-        var stamp = new Configuration.AuditStamp(AUTHOR, to.head().nowMillis());
-        List<HistoryRow.RowWithBody> rows = new ArrayList<>();
-        for (ConfigKey key : keys) {
-            Optional<Configuration> before = Optional.ofNullable(known.get(key));
-            Optional<Configuration> now = to.formal(key);
-            if (md5(before).equals(md5(now))) {
-                continue;
-            }
-            long newestRow =
-                    served.history().stream()
-                            .filter(row -> row.key().equals(key))
-                            .mapToLong(HistoryRow::number)
-                            .max()
-                            .orElse(0);
-            if (!tables.isChangedAfter(to.session(), key, newestRow)) {
-                Operation operation =
-                        before.isEmpty()
-                                ? Operation.INSERT
-                                : now.isEmpty() ? Operation.DELETE : Operation.UPDATE;
-                rows.add(
-                        HistoryRow.RowWithBody.unnumbered(
-                                operation, before.or(() -> now).orElseThrow(), stamp));
-            }
-        }
-        if (!rows.isEmpty()) {
-            tables.record(to.session(), rows);
-        }
-    }
-
-    private static Optional<String> md5(Optional<Configuration> config) {
-        return config.map(one -> one.content().md5());
     }
 
     /**

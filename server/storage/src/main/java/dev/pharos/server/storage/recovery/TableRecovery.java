@@ -97,6 +97,12 @@ public record TableRecovery(
             ChangeLog.repair(session);
             session.commit();
             TableRewriter rewriter = new TableRewriter(session);
+            if (!guard.isHolding() && decision.hasAllChanges()) {
+                // Nothing is lost, so the database keeps its id and its own changes.
+                rewriter.commitFailover(decision.primary());
+                awaitFollowed();
+                return 0;
+            }
             int count = rewrite.write(rewriter);
             rewriter.commit(guard.knownId(), decision.primary());
             awaitFollowed();

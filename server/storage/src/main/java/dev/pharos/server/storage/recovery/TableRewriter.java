@@ -125,6 +125,14 @@ final class TableRewriter {
         batch.commit(session);
     }
 
+    /** Commits only the record of the new primary. */
+    void commitFailover(Optional<Primary> primary) throws SQLException {
+        WriteBatch batch = new WriteBatch(session.dialect());
+        primary.ifPresent(one -> PrimaryRows.write(batch, one));
+        ChangeLog.advance(batch, head.revision() + 1);
+        batch.commit(session);
+    }
+
     /**
      * Commits, and makes all nodes reload the tables.
      *

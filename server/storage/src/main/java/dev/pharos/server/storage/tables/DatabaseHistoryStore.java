@@ -47,6 +47,7 @@ public final class DatabaseHistoryStore implements DatabaseHistory, HistoryArchi
     private final Map<Integer, HikariDataSource> pools = new ConcurrentHashMap<>();
     private volatile int current;
     private volatile Supplier<Optional<FindingKind>> outages = Optional::empty;
+    private volatile Runnable scan = () -> {};
     private @Nullable HistoryTable table;
 
     /**
@@ -142,6 +143,16 @@ public final class DatabaseHistoryStore implements DatabaseHistory, HistoryArchi
     @Override
     public Optional<FindingKind> outage() {
         return outages.get();
+    }
+
+    @Override
+    public void recordOutsideChanges() {
+        scan.run();
+    }
+
+    @Override
+    public void setScan(Runnable scan) {
+        this.scan = scan;
     }
 
     @Override

@@ -299,20 +299,6 @@ public final class Tables {
         return history.changedAfter(session, row);
     }
 
-    /** Like {@link #changedAfter}, for one configuration. */
-    public boolean isChangedAfter(Session session, ConfigKey key, long row) throws SQLException {
-        List<HistoryRow> later = new ArrayList<>();
-        history.scan(
-                session,
-                key,
-                one -> {
-                    if (one.number() > row && one.gray().isEmpty()) {
-                        later.add(one);
-                    }
-                });
-        return !later.isEmpty();
-    }
-
     private static WrittenChange done(long revision, RowId id, RowId row, ConfigCommand command) {
         return new WrittenChange(
                 new ConfigOutcome.Done(revision), revision, id, row, command.atMillis());
