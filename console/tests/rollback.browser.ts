@@ -51,7 +51,7 @@ test('a recent change leads back in Chinese, and names what the history cannot t
   await goBack.click();
   await dialog(page).getByLabel('撤销此时间起的变更').fill('2020-01-01T10:00');
   await dialog(page)
-    .getByText(/recent.txt: 节点在 .* 以空数据/)
+    .getByText(/recent.txt: .*nacos.config.retention.days/)
     .waitFor();
   await look(page, 'go-back-unknown-zh');
 
