@@ -188,12 +188,15 @@ final class PostgresqlSetupTest {
                 two.awaitText("a", "v19");
                 server.run("nacos", "UPDATE team.config_info SET content = 'by SQL'");
                 one.awaitText("b", "by SQL");
+                String observed =
+                        "SELECT 1 FROM team.his_config_info WHERE src_user = '(database)'";
+                await().until(() -> server.rows("nacos", observed), rows -> rows.size() == 2);
             }
             try (DatabaseHistory history =
                     Databases.history(StorageNode.settings(USER, url), fault -> fault)) {
                 List<Long> numbers = new ArrayList<>();
                 history.forEach(0, (number, _) -> numbers.add(number));
-                assertThat(numbers).hasSize(40);
+                assertThat(numbers).hasSize(42);
             }
             assertThat(Databases.inspect(StorageNode.settings(USER, pooler.url())).counts())
                     .as("tables of the schema public")
@@ -271,7 +274,7 @@ final class PostgresqlSetupTest {
             node.awaitText("a", "copied");
             assertThat(node.findings().now())
                     .extracting(Findings.Finding::kind)
-                    .contains(FindingKind.CHANGES_LOST);
+                    .contains(FindingKind.VERSIONS_DROPPED);
         }
     }
 
