@@ -281,6 +281,26 @@ final class DatabaseFailoverFaultIT {
     }
 
     @Test
+    void aRecoveredNodePublishesWithoutItsSilentMembers() {
+        try (ReplicatedPair pair = ReplicatedPair.start(DatabaseKind.MYSQL, folder);
+                NodeCluster cluster = start(List.of(pair.first()))) {
+            NodeProcess last = cluster.nodes().getFirst();
+            List<NodeProcess> others = cluster.nodes().subList(1, 3);
+            last.curl().publishUntilAccepted("g", "a", "one");
+            others.forEach(NodeProcess::freeze);
+            awaitRefusal(last, "pharos cluster recover");
+
+            String stopped =
+                    "--stopped=" + others.getFirst().address() + "," + others.getLast().address();
+            String data = "--data=" + last.folder().resolve("data");
+            Cli.Result recovered = Cli.run("cluster", "recover", "--yes", stopped, data);
+
+            assertThat(recovered.status()).as(recovered.text()).isZero();
+            last.curl().publishUntilAccepted("g", "a", "two");
+        }
+    }
+
+    @Test
     void nodeDoesNotFailOverWhileAnotherNodeMayUseThePrimary() {
         try (ReplicatedPair pair = ReplicatedPair.start(DatabaseKind.MYSQL, folder);
                 NodeCluster cluster = start(List.of(pair.first(), pair.second()))) {

@@ -254,6 +254,17 @@ final class ServerChoiceTest {
     }
 
     @Test
+    void operatorCanStartOnAnEmptyDatabaseWhileAServerIsDown() throws Exception {
+        second.kill();
+        try (StorageNode node = StorageNode.start(both())) {
+            await().until(() -> findings(node), seen -> seen.contains("database-failover-held"));
+            assertThat(node.log().recovery().writeBack()).isZero();
+            node.awaitWritable();
+            node.publish("a", "one");
+        }
+    }
+
+    @Test
     void firstStartWaitsForTheDatabaseThatIsDown() throws Exception {
         try (StorageNode former = StorageNode.start(both())) {
             second.promote();

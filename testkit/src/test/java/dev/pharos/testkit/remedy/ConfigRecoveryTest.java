@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -60,7 +61,9 @@ final class ConfigRecoveryTest {
         CachingClient go = client(2).asGo().has(APP, "password: s3cret\r\n").has(key("go"), "x");
         PrintedRemedy remedy = PrintedRemedy.await(FindingKind.CONFIGS_HELD, data());
 
-        assertThat(remedy.run("config recover"))
+        Cli.Result preview = remedy.attempt("config recover");
+        assertThat(preview.status()).as("the exit code if a content cannot return").isOne();
+        assertThat(preview.text())
                 .contains(
                         "2 (127.0.2.1, 127.0.2.2)",
                         "creates the namespace prod",
@@ -93,6 +96,22 @@ final class ConfigRecoveryTest {
                                 go.grpc().pushed().stream()
                                         .anyMatch(push -> push.contains("\"dataId\":\"go\"")));
         remedy.awaitEnd();
+    }
+
+    @Test
+    void aRollbackToATimeBeforeTheRecoveryKeepsTheRecoveredContent() throws Exception {
+        start(Map.of());
+        client(1).has(APP, "pool: 10");
+        String before = Instant.now().toString();
+        curl.publish("G", "bad", "x");
+        assertThat(recover("--apply").status()).isZero();
+
+        Cli.Result rollback = pharos("config", "rollback", "--to", before, "--apply");
+
+        assertThat(rollback.text()).contains("request 1 has recovered it");
+        assertThat(rollback.status()).isOne();
+        assertThat(curl.read("G", "app.yaml")).isEqualTo("pool: 10");
+        assertThat(isStored(key("bad"))).isFalse();
     }
 
     @Test

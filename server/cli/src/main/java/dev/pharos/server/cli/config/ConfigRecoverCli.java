@@ -149,7 +149,9 @@ final class ConfigRecoverCli implements Callable<Integer> {
         if (!applies) {
             printNextStep(plan, id);
             command.result(members);
-            return isComplete && plan.unanswered().isEmpty() ? 0 : ExitCodes.NEGATIVE;
+            boolean canAllReturn =
+                    plan.unanswered().isEmpty() && (discards || plan.lost().isEmpty());
+            return isComplete && canAllReturn ? 0 : ExitCodes.NEGATIVE;
         }
         if (!planId.orElse(id).equals(id)) {
             command.result(members);

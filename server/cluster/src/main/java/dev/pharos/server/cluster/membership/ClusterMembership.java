@@ -473,7 +473,8 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         return addresses.seeds(seedWatcher.current().seeds(), voters());
     }
 
-    private List<NodeId> voters() {
+    /** Returns the members that the Raft log names, or an empty list if they are unknown. */
+    public List<NodeId> voters() {
         ConsensusGroup now = group;
         return now == null ? List.of() : now.members();
     }

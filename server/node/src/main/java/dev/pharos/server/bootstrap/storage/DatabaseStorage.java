@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.storage;
 
+import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.backup.DatabaseBackup;
 import dev.pharos.server.backup.DatabaseRestore;
@@ -33,6 +34,7 @@ import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.factory.Databases;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -212,11 +214,28 @@ public record DatabaseStorage(
                         one ->
                                 new DatabasePeers(
                                         one.network(),
-                                        () -> one.view().now().otherIds(),
-                                        () -> one.view().now().nodes().size(),
+                                        () -> others(one),
+                                        () ->
+                                                one.membership().voters().isEmpty()
+                                                        ? one.view().now().nodes().size()
+                                                        : others(one).size() + 1,
                                         one.membership()::levelOf))
                 .ifPresent(configs::exchange);
         configs.keepInformed(historyStore);
         return configs;
+    }
+
+    /**
+     * Leaves out the unreachable nodes that are no members, such as the nodes lost in a recovery.
+     */
+    private static List<NodeId> others(ClusterRuntime cluster) {
+        List<NodeId> members = cluster.membership().voters();
+        return cluster.view().now().otherIds().stream()
+                .filter(
+                        id ->
+                                members.isEmpty()
+                                        || members.contains(id)
+                                        || cluster.network().reaches(id))
+                .toList();
     }
 }

@@ -3,6 +3,7 @@ package dev.pharos.server.service.config;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.HistoryRow.Operation;
+import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.config.PastState.Cause;
 import dev.pharos.server.service.config.PastState.Unknown;
@@ -163,7 +164,10 @@ final class Timeline {
                     row.md5(),
                     new PastState.InRow(row.number()));
         }
-        return unlessGap(reach, absent(new PastState.Absent()));
+        // A node that records a change from outside has seen the configuration missing.
+        boolean isObserved = row.changed().author().user().equals(BuiltInUsers.DATABASE);
+        return unlessGap(
+                reach, isObserved ? new PastState.Absent() : absent(new PastState.Absent()));
     }
 
     /**

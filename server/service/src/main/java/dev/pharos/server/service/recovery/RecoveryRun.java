@@ -18,6 +18,7 @@ import dev.pharos.server.service.recovery.ClusterCaches.Survey;
 import dev.pharos.server.service.recovery.RecoveryResult.RecoveryRequest;
 import dev.pharos.server.service.recovery.RecoveryResult.SkippedConfig;
 import dev.pharos.server.service.review.ChangePlanner;
+import dev.pharos.server.service.review.Recoveries;
 import dev.pharos.server.service.review.RequestService;
 import dev.pharos.server.service.review.RequestService.Start;
 import dev.pharos.server.spi.Caller;
@@ -40,8 +41,6 @@ import java.util.Set;
 final class RecoveryRun {
     static final Phrase NOT_HELD =
             new Phrase("it is not held; someone may have published or discarded it meanwhile");
-
-    private static final String NOTE = "Recover from the caches of applications";
 
     /** Leaves room in a request for the descriptions of syntax errors. */
     private static final long SPARE_BYTES_PER_CHANGE = 500;
@@ -177,7 +176,7 @@ final class RecoveryRun {
             createNamespace();
             Start start = requests.needsApproval(caller, namespace) ? Start.REVIEW : Start.PUBLISH;
             var all = new ChangePlanner.Edits(List.copyOf(edits), _ -> true, true);
-            requests.create(caller, namespace, NOTE, all, start)
+            requests.create(caller, namespace, Recoveries.NOTE, all, start)
                     .ifPresent(
                             request ->
                                     made.add(

@@ -44,7 +44,8 @@ import java.util.stream.Stream;
  * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and its methods
  * block.
  */
-public record RollbackPlanner(PastStates states, ChangePlanner planner, ApprovedChanges approved) {
+public record RollbackPlanner(
+        PastStates states, ChangePlanner planner, ApprovedChanges approved, ReviewLog reviews) {
 
     /**
      * The size of a part of a rollback that exceeds one change request. Such a rollback cannot be
@@ -137,6 +138,7 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                 .ifPresent(HistoryArchive::recordOutsideChanges);
         HistoryCut cut = cut(selection.to());
         PastStates.Found found = states.before(cut, selection.namespace(), exactKeys(selection));
+        Recoveries recoveries = Recoveries.after(cut, reviews.view().requests().values());
         List<Past> readable =
                 states.history()
                         .log()
@@ -144,7 +146,7 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                         .readable(
                                 caller,
                                 Resource.configs(selection.namespace()),
-                                found.configs(),
+                                found.configs().stream().map(recoveries::applyTo).toList(),
                                 one -> Resource.of(one.key()));
         requireKnownNames(selection, readable);
         Optional<Unknown> missing = found.gap().filter(_ -> selection.names().isEmpty());

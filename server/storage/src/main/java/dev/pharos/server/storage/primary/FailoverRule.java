@@ -61,7 +61,7 @@ record FailoverRule(int addresses, List<ServerState> servers, long databaseId, P
         // A server without the data may be a wrong database, while the right database is down.
         boolean lacksData =
                 databaseId == DatabaseIdentity.NONE
-                        ? server.data() == Data.EMPTY
+                        ? server.data() == Data.EMPTY && !isPrimary
                         : !hasOwnDatabase(server);
         if (lacksData && !haveAllAnswered() && server.writers() == 0) {
             return new Verdict.Hold(server, UNREACHABLE);

@@ -309,7 +309,8 @@ public final class ServerChoice {
             next = Optional.of(server.asPrimary(term + 1));
         }
         boolean hasAllChanges =
-                server.recorded().databaseId() == rule.databaseId()
+                rule.databaseId() != DatabaseIdentity.NONE
+                        && server.recorded().databaseId() == rule.databaseId()
                         && server.data() != ServerState.Data.BEHIND;
         return new Decision(open(server, Session.Progress.NONE), next, hasAllChanges);
     }

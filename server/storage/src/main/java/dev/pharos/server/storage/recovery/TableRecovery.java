@@ -192,7 +192,10 @@ public record TableRecovery(
     }
 
     private Decision openWritable() throws SQLException {
-        Connector.requireClusterStore(cluster);
+        // While the first choice of a server is held, no member can report its database.
+        if (!cluster.isWaiting() || !choice.isHolding()) {
+            Connector.requireClusterStore(cluster);
+        }
         Decision decision = choice.openForOperator();
         decision.session().closeOnFailure(TableRecovery::prepare);
         return decision;
