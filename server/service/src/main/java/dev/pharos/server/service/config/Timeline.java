@@ -86,8 +86,9 @@ final class Timeline {
                                                         "its history entry {entry} is dated"
                                                                 + " after that time, or has reached"
                                                                 + " this node after that time. The"
-                                                                + " rollback keeps that change. To undo"
-                                                                + " it too, use --to-entry {entry}")
+                                                                + " rollback keeps that change. To"
+                                                                + " undo it too, use --to-entry"
+                                                                + " {entry}")
                                                 .with("entry", row.number())));
     }
 
@@ -117,9 +118,9 @@ final class Timeline {
                                                         "its change is dated before that"
                                                                 + " time, but follows the selected"
                                                                 + " entry {entry}, so a clock was"
-                                                                + " wrong. Find the first bad change"
-                                                                + " with `pharos audit`, and use"
-                                                                + " --to-entry")
+                                                                + " wrong. Find the first bad"
+                                                                + " change with `pharos audit`,"
+                                                                + " and use --to-entry")
                                                 .with("entry", cut.number())));
     }
 
