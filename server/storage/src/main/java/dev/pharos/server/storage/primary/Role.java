@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** What a server proves about itself now. The roles are sorted from the best to the worst. */
+/** The role that a database server proves now. The roles are sorted from best to worst. */
 enum Role {
     /** A synced member of a Galera cluster, or an ONLINE member of a group, with a majority. */
     MEMBER,
