@@ -225,6 +225,8 @@ final class DatabaseFailoverFaultIT {
             if (isBehind) {
                 assertThat(Cli.run("user", "add", "bob", data).status()).isZero();
                 await().until(() -> pair.first().rows("nacos", users), rows -> rows.size() == 2);
+                node.stop();
+                node.restart();
             }
 
             pair.second().run("DELETE FROM nacos.users WHERE username = 'ann'");

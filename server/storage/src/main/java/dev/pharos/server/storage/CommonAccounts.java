@@ -17,8 +17,8 @@ public interface CommonAccounts {
      */
     AccessView load() throws IOException;
 
-    /** The {@link Primary#term} and the revision of the accounts at a sync. */
-    record Synced(long term, long revision) {
+    /** The {@link Primary#term} at a sync, and the last audit entry that it has copied. */
+    record Synced(long term, long entry) {
         public static final Synced UNKNOWN = new Synced(0, 0);
     }
 

@@ -84,7 +84,7 @@ public record CommonAccountsFile(Path path) implements CommonAccounts {
 
     @Override
     public void saveSynced(Synced synced) throws IOException {
-        String line = synced.term() + " " + synced.revision() + "\n";
+        String line = synced.term() + " " + synced.entry() + "\n";
         AtomicFile.replaceDurably(termFile(), file -> Files.writeString(file, line));
     }
 

@@ -24,10 +24,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,8 +56,6 @@ public final class AccountSync {
      */
     private static final int CONFIRMATION_TICKS = 5;
 
-    private static final int BASELINES_MAX = 16;
-
     private final NodeRuntime runtime;
     private final NacosAccounts nacosAccounts;
     private final AccountLog accounts;
@@ -69,9 +65,6 @@ public final class AccountSync {
 
     /** The messages that have already been logged, so that each is logged only once. */
     private final Set<String> logged = new HashSet<>();
-
-    /** The latest states in which both sides agreed, by the revision of the tables. */
-    private final NavigableMap<Long, Map<AccountItem, String>> baselines = new TreeMap<>();
 
     private boolean isFirst = true;
     private boolean isWaiting;
@@ -227,26 +220,30 @@ public final class AccountSync {
             // not deleted from the cluster.
             common.clear();
         }
-        if (common.isEmpty()) {
-            baselines.clear(); // They belong to the wiped tables, or to another database.
-        }
         Map<AccountItem, String> here = items(view);
         Map<AccountItem, String> there = AccountItem.of(found.users(), found.permissions());
         Set<String> excluded = excluded(found.users(), common, view);
         if (found.isBehind()) {
-            // The promoted server lacks some syncs, so its own changes are the differences from an
-            // earlier baseline. Without such a baseline, the cluster wins.
-            baselines.tailMap(found.revision(), false).clear();
-            common.clear();
-            common.putAll(baselines.isEmpty() ? there : baselines.lastEntry().getValue());
+            // The promoted server lacks the cluster's later changes, so these items are not its own
+            // changes.
+            RecentChanges lacked = RecentChanges.since(found.syncedEntry(), view);
+            common.keySet().removeIf(lacked::mayHaveChanged);
+            there.forEach(
+                    (item, value) -> {
+                        if (lacked.mayHaveChanged(item)) {
+                            common.put(item, value);
+                        }
+                    });
         }
         for (Map<AccountItem, String> side : List.of(common, here, there)) {
             side.keySet().removeIf(item -> isExcluded(item, excluded, found.hasPermissions()));
         }
-        RecentRemovals removed = RecentRemovals.since(comparedEntry, view);
+        // Another node may have written an item, and somebody may have removed it again, since this
+        // node's last sync.
+        RecentChanges recent = RecentChanges.ofPeopleSince(comparedEntry, view);
         there.forEach(
                 (item, value) -> {
-                    if (!here.containsKey(item) && removed.contains(item)) {
+                    if (!here.containsKey(item) && recent.haveRemoved(item)) {
                         common.put(item, value);
                     }
                 });
@@ -268,14 +265,12 @@ public final class AccountSync {
             value.ifPresent(one -> next.put(change.item(), one));
         }
         boolean isNew = !items(AccountItem.toView(next)).equals(items(former));
-        long revision = isNew || made > 0 ? tables.advance() : found.revision();
+        if (isNew || made > 0) {
+            tables.recordSync(lastSyncedEntry(view));
+        }
         tables.commit();
         if (isNew) {
             nacosAccounts.rememberCommon(AccountItem.toView(next));
-        }
-        baselines.put(revision, next);
-        if (baselines.size() > BASELINES_MAX) {
-            baselines.pollFirstEntry();
         }
         if (made > 0) {
             LOG.info(
@@ -284,6 +279,14 @@ public final class AccountSync {
                     made,
                     found.users().size());
         }
+    }
+
+    /** Includes the entries of the adopted changes, unless a person has changed something since. */
+    private long lastSyncedEntry(AccessView compared) {
+        AccessView now = accounts.view();
+        return RecentChanges.ofPeopleSince(compared.lastEntry(), now).changes().isEmpty()
+                ? now.lastEntry()
+                : compared.lastEntry();
     }
 
     private static Map<AccountItem, String> items(AccessView view) {

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.access.AuditEntry;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.hold.HoldView;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,12 +39,12 @@ import java.util.stream.Stream;
  * @param retention the age at which history rows are removed
  */
 public record AuditService(
-        NodeRuntime runtime,
         Duration retention,
         AccountLog accounts,
         ConfigStateMachine configs,
         AccessControl access,
-        SettingChanges settings) {
+        SettingChanges settings,
+        Supplier<HoldView> holds) {
 
     /**
      * Orders the changes of one source by the number in their id. Their times cannot give the

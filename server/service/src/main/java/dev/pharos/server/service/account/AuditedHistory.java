@@ -2,6 +2,7 @@ package dev.pharos.server.service.account;
 
 import dev.pharos.core.config.HistoryGap;
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.store.HistoryArchive;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -36,6 +37,9 @@ final class AuditedHistory {
     private Optional<HistoryCut> cut = Optional.empty();
     private boolean hasTooManyRows;
 
+    /** The reason why the changes that SQL has made may be missing. */
+    private Optional<Phrase> unscanned = Optional.empty();
+
     AuditedHistory(AuditService audit, AuditService.Period period) {
         this.audit = audit;
         this.configs = audit.configs();
@@ -44,18 +48,42 @@ final class AuditedHistory {
 
     /** Returns the actions of the period, in no particular order. */
     Stream<HistoryAction> actions() {
+        if (period.since().isPresent()
+                && period.contains(Instant.ofEpochMilli(configs.clock().millis()))) {
+            configs.historyArchive().ifPresent(this::recordOutsideChanges);
+        }
         cut =
                 period.since()
                         .map(
                                 time ->
                                         HistoryCut.at(
-                                                configs, millis(time), audit.runtime().millis()));
+                                                configs, millis(time), configs.clock().millis()));
         configs.historyRows().forEach(row -> rows.put(row.number(), row));
         if (configs.historyArchive().isPresent() && isSearch()) {
             readArchive();
         }
         return HistoryAction.of(rows.values().stream().filter(HistoryGap::isChange))
                 .filter(action -> isInPeriod(action.newest()));
+    }
+
+    private void recordOutsideChanges(HistoryArchive archive) {
+        try {
+            archive.recordOutsideChanges();
+        } catch (FaultException e) {
+            unscanned =
+                    Optional.of(
+                            new Phrase(
+                                            "changes by SQL may be missing, because the"
+                                                    + " node cannot compare the tables now:"
+                                                    + " {reason}")
+                                    .with("reason", e.fault().phrase()));
+        }
+    }
+
+    /** Returns whether applications have shown contents from before the oldest row. */
+    private boolean hasLostEarlierStore() {
+        return !audit.holds().get().holds().isEmpty()
+                || rows.values().stream().anyMatch(row -> row.changed().author().isRecovering());
     }
 
     private boolean isSearch() {
@@ -100,6 +128,7 @@ final class AuditedHistory {
      */
     List<Phrase> missing(Optional<Instant> since, boolean wantsOlder) {
         List<Phrase> reasons = new ArrayList<>();
+        unscanned.ifPresent(reasons::add);
         if (hasTooManyRows || (wantsOlder && hasUnloadedRows())) {
             reasons.add(
                     new Phrase(
@@ -114,8 +143,9 @@ final class AuditedHistory {
         }
         if (cut.filter(
                         one ->
-                                one.mayHaveExpired(audit.runtime().millis(), audit.retention())
-                                        || one.mayBeTrimmed(configs))
+                                one.mayHaveExpired(configs.clock().millis(), audit.retention())
+                                        || one.mayBeTrimmed(configs)
+                                        || (!one.hasOlderRow() && hasLostEarlierStore()))
                 .isPresent()) {
             reasons.add(
                     new Phrase(

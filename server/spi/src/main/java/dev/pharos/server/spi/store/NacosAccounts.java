@@ -35,7 +35,7 @@ public interface NacosAccounts {
      *
      * @param hasPermissions whether the database has a table for permissions. Nacos 1.1 has no such
      *     table.
-     * @param revision the number of syncs that these tables have recorded
+     * @param syncedEntry the last entry of the audit trail whose change these tables have got
      * @param isBehind whether the database has failed over to a server that lacks this node's last
      *     sync
      */
@@ -43,7 +43,7 @@ public interface NacosAccounts {
             List<User> users,
             List<Permission> permissions,
             boolean hasPermissions,
-            long revision,
+            long syncedEntry,
             boolean isBehind) {
         public Accounts {
             users = List.copyOf(users);
@@ -63,8 +63,8 @@ public interface NacosAccounts {
          */
         Optional<String> write(AccessCommand change) throws IOException;
 
-        /** Counts this sync in the tables, and returns the new revision. */
-        long advance() throws IOException;
+        /** Records that the tables have the changes up to this entry of the audit trail. */
+        void recordSync(long entry) throws IOException;
 
         /** Commits all changes. */
         void commit() throws IOException;

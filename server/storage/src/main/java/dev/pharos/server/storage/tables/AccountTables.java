@@ -17,7 +17,7 @@ import dev.pharos.server.spi.store.NacosAccounts;
 import dev.pharos.server.storage.CommonAccounts;
 import dev.pharos.server.storage.CommonAccounts.Synced;
 import dev.pharos.server.storage.changelog.AccountLock;
-import dev.pharos.server.storage.changelog.AccountRevisionRow;
+import dev.pharos.server.storage.changelog.AccountSyncRow;
 import dev.pharos.server.storage.changelog.OwnTables;
 import dev.pharos.server.storage.changelog.PrimaryRows;
 import dev.pharos.server.storage.connection.Connector;
@@ -143,7 +143,7 @@ public record AccountTables(
                 hasPermissions = columns.has("permissions");
                 if (OwnTables.exist(session, columns)) {
                     long term = PrimaryRows.read(session).term();
-                    found = new Synced(term, AccountRevisionRow.read(session));
+                    found = new Synced(term, AccountSyncRow.read(session));
                 }
                 Synced last = file.synced();
                 return Optional.of(
@@ -151,8 +151,8 @@ public record AccountTables(
                                 users(session),
                                 hasPermissions ? permissions(session) : List.of(),
                                 hasPermissions,
-                                found.revision(),
-                                found.term() > last.term() && found.revision() < last.revision()));
+                                found.entry(),
+                                found.term() > last.term() && found.entry() < last.entry()));
             } catch (SQLException e) {
                 throw failure(e);
             }
@@ -255,13 +255,12 @@ public record AccountTables(
         }
 
         @Override
-        public long advance() throws IOException {
+        public void recordSync(long entry) throws IOException {
             try {
                 if (found.term() > 0 && session.isWritable()) {
-                    found = new Synced(found.term(), found.revision() + 1);
-                    AccountRevisionRow.write(session, found.revision());
+                    found = new Synced(found.term(), entry);
+                    AccountSyncRow.write(session, found.entry());
                 }
-                return found.revision();
             } catch (SQLException e) {
                 throw failure(e);
             }
