@@ -7,6 +7,7 @@ import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -150,6 +151,26 @@ final class ClocksFaultIT {
         List<String> history = history(curls.getFirst(), "order");
         assertThat(history.getLast()).startsWith("I");
         assertThat(curls).allSatisfy(curl -> assertThat(history(curl, "order")).isEqualTo(history));
+    }
+
+    @Test
+    void datesAChangeByTheMedianOfTheClocks() {
+        await().untilAsserted(
+                        () -> {
+                            for (Curl curl : curls) {
+                                Instant before = Instant.now();
+                                curl.publishUntilAccepted("g", "dated", "at " + before);
+                                long millis =
+                                        JsonReader.members(curl.read("g", "dated", "show", "all"))
+                                                .number("modifyTime")
+                                                .orElseThrow()
+                                                .longValue();
+                                assertThat(Instant.ofEpochMilli(millis))
+                                        .isBetween(
+                                                before.minusSeconds(5),
+                                                Instant.now().plusSeconds(5));
+                            }
+                        });
     }
 
     /** The node whose clock is ahead is killed; in long runs each node in turn. */

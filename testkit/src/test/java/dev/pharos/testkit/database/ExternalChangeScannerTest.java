@@ -65,6 +65,47 @@ final class ExternalChangeScannerTest {
     }
 
     @Test
+    void theAuditFindsChangedGrayReleasesAndAdmitsHeldRemovals() {
+        try (MariaDb server = MariaDb.start(folder.resolve("db"))) {
+            NacosDatabase.create(server);
+            try (NodeProcess node =
+                    NodeProcess.start(folder.resolve("node"), NacosDatabase.flags(server))) {
+                String data = "--data=" + node.folder().resolve("data");
+                for (int i = 0; i < 30; i++) {
+                    node.curl().publish("g", "a" + i, "main");
+                }
+                node.curl()
+                        .ask(
+                                "POST",
+                                "/v1/cs/configs",
+                                "group",
+                                "g",
+                                "dataId",
+                                "a0",
+                                "content",
+                                "gray",
+                                "tag",
+                                "canary");
+                server.run("nacos", "UPDATE config_info_gray SET content = 'by hand'");
+
+                assertThat(Cli.run("audit", "--since", "1h", data).text()).contains("(database)");
+                assertThat(
+                                server.rows(
+                                        "nacos",
+                                        "SELECT op_type, gray_name, content FROM"
+                                                + " his_config_info WHERE src_user = '(database)'"))
+                        .containsExactly(List.of("U", "tag_canary", "gray"));
+
+                server.run("nacos", "DELETE FROM config_info WHERE data_id <> 'a0'");
+
+                Cli.Result held = Cli.run("audit", "--since", "1h", data);
+                assertThat(held.text()).contains("changes by SQL may be missing");
+                assertThat(held.status()).isOne();
+            }
+        }
+    }
+
+    @Test
     void servesWhatOthersChangeInTheTables() {
         try (MariaDb server = MariaDb.start(folder.resolve("db"))) {
             NacosDatabase.create(server);

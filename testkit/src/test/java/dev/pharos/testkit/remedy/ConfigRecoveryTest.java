@@ -99,6 +99,20 @@ final class ConfigRecoveryTest {
     }
 
     @Test
+    void theAuditShowsADeletionThatEndsAHoldAndAdmitsTheLoss() throws Exception {
+        start(Map.of());
+        assertThat(pharos("audit", "--since", "1h").status()).isZero();
+        client(1).has(APP, "pool: 10");
+
+        curl.remove("G", "app.yaml");
+
+        assertThat(pharos("audit").text()).containsPattern("release-holds .*app.yaml");
+        await().until(
+                        () -> pharos("audit", "--since", "1h").text(),
+                        text -> text.contains("does not reach back"));
+    }
+
+    @Test
     void aRollbackToATimeBeforeTheRecoveryKeepsTheRecoveredContent() throws Exception {
         start(Map.of());
         client(1).has(APP, "pool: 10");
@@ -108,7 +122,7 @@ final class ConfigRecoveryTest {
 
         Cli.Result rollback = pharos("config", "rollback", "--to", before, "--apply");
 
-        assertThat(rollback.text()).contains("request 1 has recovered it");
+        assertThat(rollback.text()).contains("has recovered it");
         assertThat(rollback.status()).isOne();
         assertThat(curl.read("G", "app.yaml")).isEqualTo("pool: 10");
         assertThat(isStored(key("bad"))).isFalse();

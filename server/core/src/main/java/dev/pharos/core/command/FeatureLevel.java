@@ -66,6 +66,9 @@ public record FeatureLevel(int number, Phrase features) {
 
     public static final FeatureLevel LOGOUTS = new FeatureLevel(8, new Phrase("logouts"));
 
+    public static final FeatureLevel GRAY_CONDITIONS =
+            new FeatureLevel(8, new Phrase("conditions on gray releases"));
+
     /** The level of this release. */
     public static final FeatureLevel CURRENT = LOGOUTS;
 

@@ -12,6 +12,9 @@ import dev.pharos.core.memory.MemorySize;
 public record Author(String user, String ip, String connectionIp) {
     private static final char SEPARATOR = ',';
 
+    /** Stands for the address of a content that was recovered from the cache of an application. */
+    private static final String CACHE = "(cache)";
+
     /** Creates an author from the text that {@link #addresses} returns. */
     public Author(String user, String addresses) {
         this(user, first(addresses), addresses.substring(addresses.lastIndexOf(SEPARATOR) + 1));
@@ -28,6 +31,15 @@ public record Author(String user, String ip, String connectionIp) {
      */
     public String addresses() {
         return ip.equals(connectionIp) ? ip : ip + SEPARATOR + connectionIp;
+    }
+
+    /** Returns this author for a recovery, whose contents come from the caches of applications. */
+    public Author recovering() {
+        return new Author(user, CACHE, connectionIp);
+    }
+
+    public boolean isRecovering() {
+        return ip.equals(CACHE);
     }
 
     long bytes() {

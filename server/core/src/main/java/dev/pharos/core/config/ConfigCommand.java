@@ -10,6 +10,7 @@ import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
@@ -58,7 +59,8 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
             case Publish(var key, var content, var metadata, var gray, var expected, var by, _) ->
                     new Publish(key, content, metadata, gray, expected, by, millis);
             case Remove(var key, var by, _) -> new Remove(key, by, millis);
-            case RemoveGray(var key, var name, var by, _) -> new RemoveGray(key, name, by, millis);
+            case RemoveGray(var key, var name, var expected, var by, _) ->
+                    new RemoveGray(key, name, expected, by, millis);
             case ChangeSet(var expected, var steps, var publication, _) ->
                     new ChangeSet(
                             expected,
@@ -85,8 +87,11 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
         return switch (this) {
             case Publish publish -> ofConfig(publish.level(), publish.key(), publish::line);
             case Remove(ConfigKey key, _, _) -> ofConfig(FIRST, key, () -> "remove config=" + key);
-            case RemoveGray(ConfigKey key, String name, _, _) ->
-                    ofConfig(FIRST, key, () -> "remove config=" + key + " gray=" + name);
+            case RemoveGray(ConfigKey key, String name, var expected, _, _) ->
+                    ofConfig(
+                            expected.isPresent() ? FeatureLevel.GRAY_CONDITIONS : FIRST,
+                            key,
+                            () -> "remove config=" + key + " gray=" + name);
             case ChangeSet set ->
                     new Declaration(
                             set.level(),
@@ -165,10 +170,14 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
         }
 
         private FeatureLevel level() {
+            boolean hasDigest = expected.flatMap(Expected::metadataDigest).isPresent();
+            if (hasDigest && gray.isPresent()) {
+                return FeatureLevel.GRAY_CONDITIONS;
+            }
             if (key.isCipherByGroup() && content.isEncryptedByNode()) {
                 return FeatureLevel.CIPHER_ASSETS;
             }
-            if (expected.flatMap(Expected::metadataDigest).isPresent()) {
+            if (hasDigest) {
                 return FeatureLevel.METADATA_CONDITIONS;
             }
             boolean hasPercentage =
@@ -185,8 +194,8 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
      *     no content
      * @param always whether the md5 is also checked when no content exists yet. If false, the first
      *     publish always succeeds, as in Nacos.
-     * @param metadataDigest the expected digest of the content type and the metadata of the
-     *     configuration's main version, or empty to accept any type and metadata
+     * @param metadataDigest the expected digest of the type and the metadata of a main version, or
+     *     of the rule of a gray release. It is empty to accept any of them.
      */
     record Expected(String md5, boolean always, Optional<String> metadataDigest) {
         /** The value of {@code md5} for a condition that checks only the type and the metadata. */
@@ -213,6 +222,11 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
             return new Expected(md5, always, Optional.of(metadata.digest(type)));
         }
 
+        /** Returns the condition that a gray release still has this content and this rule. */
+        public static Expected ofGray(ConfigContent content, GrayRelease.Rule rule) {
+            return new Expected(content.md5(), true, Optional.of(rule.digest()));
+        }
+
         /** Returns whether the md5 of the current content meets this condition. */
         public boolean acceptsMd5(String found) {
             return md5.equals(found)
@@ -220,11 +234,24 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
                     || (metadataDigest.isPresent() && md5.equals(ANY_CONTENT));
         }
 
-        /** Returns whether the type and the metadata of {@code found} are as expected. */
-        boolean acceptsMetadata(Optional<Configuration> found) {
-            return metadataDigest.isEmpty()
-                    || metadataDigest.equals(
-                            found.map(one -> one.metadata().digest(one.content().type())));
+        /**
+         * Returns a {@code Conflict} fault if a version does not meet this condition.
+         *
+         * @param gray the name of the gray release, or empty for the main version
+         */
+        Optional<Fault> conflict(ConfigView view, Optional<String> gray) {
+            String found = view.versionMd5(gray);
+            return acceptsMd5(found)
+                            && (metadataDigest.isEmpty()
+                                    || metadataDigest.equals(digest(view, gray)))
+                    ? Optional.empty()
+                    : Optional.of(new Fault.Conflict(view.key(), md5, found));
+        }
+
+        private static Optional<String> digest(ConfigView view, Optional<String> gray) {
+            return gray.isPresent()
+                    ? view.gray(gray.get()).map(one -> one.rule().digest())
+                    : view.formal().map(one -> one.metadata().digest(one.content().type()));
         }
     }
 
@@ -238,7 +265,17 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
      * Removes a gray release by its name. Fails with {@code NotFound} if the gray release does not
      * exist.
      */
-    record RemoveGray(ConfigKey key, String name, Author author, long atMillis) implements Step {}
+    record RemoveGray(
+            ConfigKey key, String name, Optional<Expected> expected, Author author, long atMillis)
+            implements Step {
+        public RemoveGray(ConfigKey key, String name, Author author, long atMillis) {
+            this(key, name, Optional.empty(), author, atMillis);
+        }
+
+        public RemoveGray with(Optional<Expected> condition) {
+            return new RemoveGray(key, name, condition, author, atMillis);
+        }
+    }
 
     /**
      * Changes several configurations atomically. Fails with {@code Conflict} if a compare-and-set

@@ -285,15 +285,8 @@ public final class ConfigState {
      * met.
      */
     private Optional<Fault> conflict(Publish publish) {
-        if (publish.expected().isEmpty()) {
-            return Optional.empty();
-        }
-        ConfigCommand.Expected expected = publish.expected().get();
-        ConfigView before = viewOf(publish.key());
-        String found = before.versionMd5(publish.gray());
-        return expected.acceptsMd5(found) && expected.acceptsMetadata(before.formal())
-                ? Optional.empty()
-                : Optional.of(new Fault.Conflict(publish.key(), expected.md5(), found));
+        Optional<String> gray = publish.gray().map(GrayRelease.Rule::name);
+        return publish.expected().flatMap(one -> one.conflict(viewOf(publish.key()), gray));
     }
 
     public PublicationReceipt receipt() {
@@ -415,6 +408,11 @@ public final class ConfigState {
                     new Fault.NotFound(
                             new Phrase("gray version {name} of").with("name", remove.name()),
                             remove.key().toString()));
+        }
+        Optional<Fault> conflict =
+                remove.expected().flatMap(one -> one.conflict(before, Optional.of(remove.name())));
+        if (conflict.isPresent()) {
+            return refused(conflict.get());
         }
         set(remove.key(), before.formal(), without(before.grays(), remove.name()));
         AuditStamp stamp = new AuditStamp(remove.author(), remove.atMillis());

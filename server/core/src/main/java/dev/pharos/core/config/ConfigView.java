@@ -118,9 +118,7 @@ public record ConfigView(
      * Returns the md5 of {@link #content}, or {@link ConfigContent#NO_MD5} if that version does not
      * exist.
      */
-    String versionMd5(Optional<GrayRelease.Rule> rule) {
-        return content(rule.map(GrayRelease.Rule::name))
-                .map(ConfigContent::md5)
-                .orElse(ConfigContent.NO_MD5);
+    String versionMd5(Optional<String> gray) {
+        return content(gray).map(ConfigContent::md5).orElse(ConfigContent.NO_MD5);
     }
 }

@@ -47,6 +47,11 @@ public record GrayRelease(
 
         boolean matches(ConfigReader reader);
 
+        /** Returns a digest that tells this rule from other rules with the same name. */
+        default String digest() {
+            return ConfigContent.md5(this instanceof AddressRule(String ips) ? ips : name());
+        }
+
         /** Returns the memory that this object uses, in bytes. */
         long bytes();
     }

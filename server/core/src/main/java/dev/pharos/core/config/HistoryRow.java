@@ -31,6 +31,13 @@ public record HistoryRow(
         Configuration.AuditStamp published,
         Configuration.AuditStamp changed) {
 
+    /**
+     * Identifies the main version or a gray release of a configuration.
+     *
+     * @param gray the name of the gray release, or an empty string for the main version
+     */
+    public record Release(ConfigKey key, String gray) {}
+
     /** The kind of change that a row records. */
     public enum Operation {
         INSERT("I"),
@@ -103,6 +110,22 @@ public record HistoryRow(
         public static RowWithBody unnumbered(
                 Operation operation, Configuration version, Configuration.AuditStamp by) {
             Body body = new Body(version.key(), version.content(), version.metadata());
+            return unnumbered(operation, body, Optional.empty(), version.modified(), by);
+        }
+
+        /** Returns a row that holds a gray release, for a database that assigns the number. */
+        public static RowWithBody unnumbered(
+                Operation operation, ConfigKey key, GrayRelease gray, Configuration.AuditStamp by) {
+            Body body = new Body(key, gray.content(), ConfigMetadata.NONE);
+            return unnumbered(operation, body, Optional.of(gray.rule()), gray.modified(), by);
+        }
+
+        private static RowWithBody unnumbered(
+                Operation operation,
+                Body body,
+                Optional<GrayRelease.Rule> gray,
+                Configuration.AuditStamp published,
+                Configuration.AuditStamp by) {
             return new RowWithBody(
                     new HistoryRow(
                             0,
@@ -112,8 +135,8 @@ public record HistoryRow(
                             body.content().type(),
                             body.size(),
                             body.metadata(),
-                            Optional.empty(),
-                            version.modified(),
+                            gray,
+                            published,
                             by),
                     body);
         }
@@ -152,6 +175,10 @@ public record HistoryRow(
 
     private static <T> T shared(T mine, T others) {
         return mine.equals(others) ? others : mine;
+    }
+
+    public Release release() {
+        return new Release(key, grayName());
     }
 
     /** Returns the name of the gray release, or an empty string for the formal version. */

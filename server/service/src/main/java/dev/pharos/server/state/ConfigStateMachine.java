@@ -22,6 +22,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.EncodedValue;
+import dev.pharos.server.spi.cluster.ClusterClock;
 import dev.pharos.server.spi.log.CatchUpStatus;
 import dev.pharos.server.spi.store.ConfigHistoryStore;
 import dev.pharos.server.spi.store.ConfigReplica;
@@ -62,6 +63,7 @@ public final class ConfigStateMachine implements ConfigReplica {
     private final PushDispatcher dispatcher;
     private final ConfigHistoryStore configHistoryStore;
     private final SingleWriterQueue queue;
+    private final ClusterClock clock;
     private final LateRows lateRows;
     private final Map<ConfigKey, EncodedValue<ConfigView>> views = new ConcurrentHashMap<>();
 
@@ -104,7 +106,8 @@ public final class ConfigStateMachine implements ConfigReplica {
             PushDispatcher dispatcher,
             ConfigHistoryStore configHistoryStore) {
         this.dispatcher = dispatcher;
-        this.lateRows = new LateRows(runtime);
+        this.clock = new ClusterClock(runtime);
+        this.lateRows = new LateRows(clock);
         this.configHistoryStore = configHistoryStore;
         this.queue =
                 new SingleWriterQueue(
@@ -309,6 +312,15 @@ public final class ConfigStateMachine implements ConfigReplica {
     /** Returns the history of a configuration, newest first. */
     public List<HistoryRow> history(ConfigKey key) {
         return history.getOrDefault(key, List.of());
+    }
+
+    public ClusterClock clock() {
+        return clock;
+    }
+
+    @Override
+    public long changeMillis(long databaseMillis) {
+        return Math.floorDiv(clock.correct(databaseMillis), 1_000) * 1_000;
     }
 
     public LateRows lateRows() {

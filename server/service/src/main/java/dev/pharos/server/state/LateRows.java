@@ -1,28 +1,28 @@
 package dev.pharos.server.state;
 
 import dev.pharos.core.config.HistoryRow;
-import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.cluster.ClusterClock;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * Remembers when this node applied the history rows whose own times are much earlier. A slow clock
- * of another node leaves no trace in the history, so only this observation can reveal it.
+ * that was not outvoted leaves no trace in the history, so only this observation can reveal it.
  *
  * <p>One thread adds rows, and any thread can read.
  */
 public final class LateRows {
     private static final int KEPT_MAX = 20_000;
 
-    private final NodeRuntime runtime;
+    private final ClusterClock clock;
     private final ConcurrentNavigableMap<Long, Long> arrivals = new ConcurrentSkipListMap<>();
 
-    LateRows(NodeRuntime runtime) {
-        this.runtime = runtime;
+    LateRows(ClusterClock clock) {
+        this.clock = clock;
     }
 
     void add(HistoryRow row) {
-        long now = runtime.millis();
+        long now = clock.millis();
         if (now - row.changed().atMillis() > HistoryCut.SIMULTANEOUS_MILLIS) {
             arrivals.put(row.number(), now);
             if (arrivals.size() > KEPT_MAX) {

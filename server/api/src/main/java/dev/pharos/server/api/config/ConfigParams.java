@@ -60,6 +60,22 @@ public final class ConfigParams {
      */
     static final Param<ConfigReader> READER = Param.of(ConfigParams::reader, TAG, CLIENT_TAG);
 
+    private static final Param<Optional<String>> IF_DETAILS =
+            header("Pharos-If-Details")
+                    .about(
+                            "extends If-Match to the type and the metadata, or to the"
+                                    + " rule of a gray release. A link sends this digest")
+                    .optional();
+
+    /** The compare-and-set condition for a removal. */
+    public static final Param<Optional<Expected>> REMOVAL_CONDITION =
+            Param.of(
+                    header("If-Match")
+                            .about("removes only if the stored content has this md5")
+                            .or(""),
+                    IF_DETAILS,
+                    ConfigParams::match);
+
     /**
      * The compare-and-set condition for publishing, read from the request headers. {@code If-Match}
      * and {@code If-None-Match} are always checked. {@code casMd5} is checked only if the
@@ -80,6 +96,7 @@ public final class ConfigParams {
                                     "publishes only if the stored content has this md5, or if the"
                                             + " configuration is new")
                             .optional(),
+                    IF_DETAILS,
                     ConfigParams::condition);
 
     public static final Param<String> APP = text("appName").or("");
@@ -125,12 +142,16 @@ public final class ConfigParams {
     }
 
     private static Optional<Expected> condition(
-            String ifNoneMatch, String ifMatch, Optional<String> casMd5) {
+            String ifNoneMatch, String ifMatch, Optional<String> casMd5, Optional<String> details) {
         if (ifNoneMatch.strip().equals("*")) {
             return Optional.of(Expected.NOTHING);
         }
+        return match(ifMatch, details).or(() -> Expected.ofNacos(casMd5));
+    }
+
+    private static Optional<Expected> match(String ifMatch, Optional<String> details) {
         String md5 = ifMatch.strip().replace("\"", "");
-        return md5.isEmpty() ? Expected.ofNacos(casMd5) : Optional.of(new Expected(md5, true));
+        return md5.isEmpty() ? Optional.empty() : Optional.of(new Expected(md5, true, details));
     }
 
     private static ConfigReader reader(Request r) {

@@ -2,6 +2,7 @@ package dev.pharos.server.api.config;
 
 import static dev.pharos.server.api.config.ConfigParams.CONDITION;
 import static dev.pharos.server.api.config.ConfigParams.KEY;
+import static dev.pharos.server.api.config.ConfigParams.REMOVAL_CONDITION;
 import static dev.pharos.server.api.config.ConfigParams.TAG;
 import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Access.USER;
@@ -11,6 +12,7 @@ import static dev.pharos.server.api.endpoint.Field.header;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
 
+import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.CommaList;
@@ -135,7 +137,7 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                                 "Removes a configuration. If a tag is given, only the gray release"
                                         + " for that tag is removed")
                         .at(PATHS)
-                        .takes(KEY, TAG)
+                        .takes(KEY, TAG, REMOVAL_CONDITION)
                         .async(this::remove),
                 delete(USER, "Removes configurations by their ids")
                         .at(V1)
@@ -149,11 +151,11 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                 delete(APPLICATION, "Stops a configuration's address-based gray release (beta)")
                         .at(V1)
                         .when(text("beta").is("true"))
-                        .takes(KEY)
+                        .takes(KEY, REMOVAL_CONDITION)
                         .async(this::removeBetaV1),
                 delete(APPLICATION, "Stops a configuration's address-based gray release (beta)")
                         .at("/v3/admin/cs/config/beta", "/v3/console/cs/config/beta")
-                        .takes(KEY)
+                        .takes(KEY, REMOVAL_CONDITION)
                         .async(this::removeBeta));
     }
 
@@ -221,22 +223,25 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
     }
 
     private CompletionStage<HttpResponse> remove(Request request) {
+        ConfigKey key = request.get(KEY);
         Optional<String> tag = request.get(TAG);
+        Optional<Expected> expected = request.get(REMOVAL_CONDITION);
+        if (tag.isPresent()) {
+            return Responses.done(
+                    request, configs.removeTag(request.caller(), key, tag.get(), expected));
+        }
         return Responses.done(
-                request,
-                tag.isPresent()
-                        ? configs.removeTag(request.caller(), request.get(KEY), tag.get())
-                        : remove(request, List.of(request.get(KEY))));
+                request, remove(request, List.of(new ConfigEdit.Remove(key, expected, true))));
     }
 
     /**
      * Checks for damage only in the console's API. Tools for Nacos use the other APIs, and may
      * remove a skill file by file.
      */
-    private CompletionStage<Void> remove(Request request, List<ConfigKey> keys) {
+    private CompletionStage<Void> remove(Request request, List<ConfigEdit.Remove> edits) {
         return request.api() == Api.CONSOLE_V3
-                ? configs.removeWithoutDamage(request.caller(), keys)
-                : configs.removeAll(request.caller(), keys);
+                ? configs.removeWithoutDamage(request.caller(), edits)
+                : configs.removeAll(request.caller(), edits);
     }
 
     private CompletionStage<?> removeAll(Request request) {
@@ -248,8 +253,13 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                         request.get(ConfigParams.NAMESPACE_OF_IDS)));
     }
 
+    private CompletionStage<Void> stopBeta(Request request) {
+        return configs.removeBeta(
+                request.caller(), request.get(KEY), request.get(REMOVAL_CONDITION));
+    }
+
     private CompletionStage<HttpResponse> removeBetaV1(Request request) {
-        return configs.removeBeta(request.caller(), request.get(KEY))
+        return stopBeta(request)
                 .handle(
                         (_, failure) ->
                                 failure == null
@@ -263,7 +273,7 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
      */
     private CompletionStage<HttpResponse> removeBeta(Request request) {
         return Responses.recover(
-                Responses.done(request, configs.removeBeta(request.caller(), request.get(KEY))),
+                Responses.done(request, stopBeta(request)),
                 Fault.NotFound.class,
                 _ -> Results.failure(NO_BETA, json -> json.flag("data", false)));
     }

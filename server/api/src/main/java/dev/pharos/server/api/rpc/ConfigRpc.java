@@ -71,7 +71,8 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
         call.client().delayFetched(key);
         Optional<ConfigView.SelectedVersion> found =
                 configs.selectStored(call.caller(), key, reader);
-        if (tag.isPresent() || !configs.listeners().holds().isPossible(key)) {
+        Holds holds = configs.listeners().holds();
+        if (tag.isPresent() || !holds.isPossible(key) || holds.isEndedBy(found)) {
             return answer(call, tag, key, reader, found);
         }
         RpcCall bare = call.withoutBody();
@@ -111,7 +112,9 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
             ConfigReader reader,
             Optional<ConfigView.SelectedVersion> found) {
         // A held listener keeps its content, even if its application reads the stored content.
-        if (tag.isEmpty() && !configs.listeners().holds().isHeld(key, call.client().md5(key))) {
+        Holds holds = configs.listeners().holds();
+        if (tag.isEmpty()
+                && (!holds.isHeld(key, call.client().md5(key)) || holds.isEndedBy(found))) {
             call.client().fetched(key, found);
         }
         int length = found.map(one -> one.content().text().length()).orElse(0);
@@ -224,7 +227,7 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
         CompletionStage<Void> done =
                 tag.isBlank()
                         ? configs.remove(call.writer(), key)
-                        : configs.removeTag(call.writer(), key, tag);
+                        : configs.removeTag(call.writer(), key, tag, Optional.empty());
         return RpcResponses.after(done, call, DONE);
     }
 

@@ -27,6 +27,7 @@ final class ConfigCommandCodec {
     private static final int PUBLISH = 1;
     private static final int CHANGE_SET = 12;
     private static final int PUBLISH_EXPECTING_METADATA = 15;
+    private static final int REMOVE_EXPECTED_GRAY = 16;
     private static final int OF_GROUP = 1;
     private static final int OF_NAMESPACE = 2;
 
@@ -39,7 +40,7 @@ final class ConfigCommandCodec {
     private ConfigCommandCodec() {}
 
     static boolean knows(int type) {
-        return type >= PUBLISH && type <= PUBLISH_EXPECTING_METADATA;
+        return type >= PUBLISH && type <= REMOVE_EXPECTED_GRAY;
     }
 
     private static Variants<ConfigCommand> commands() {
@@ -52,6 +53,11 @@ final class ConfigCommandCodec {
         all.addIf(11, Publish.class, ConfigCommandCodec::isAlways, publish(true, Optional.empty()));
         all.add(PUBLISH, Publish.class, publish(false, Optional.empty()));
         all.add(2, Remove.class, ConfigCommandCodec::remove);
+        all.addIf(
+                REMOVE_EXPECTED_GRAY,
+                RemoveGray.class,
+                one -> one.expected().isPresent(),
+                ConfigCommandCodec::removeExpectedGray);
         all.add(3, RemoveGray.class, ConfigCommandCodec::removeGray);
         all.add(4, PurgeHistory.class, ConfigCommandCodec::purgeHistory);
         all.add(5, CreateNamespace.class, ConfigCommandCodec::createNamespace);
@@ -122,6 +128,19 @@ final class ConfigCommandCodec {
                 io.text(RemoveGray::name),
                 io.field(RemoveGray::author, ConfigFields.AUTHOR),
                 time(io));
+    }
+
+    private static RemoveGray removeExpectedGray(Fields<RemoveGray> io) {
+        Expected expected =
+                io.field(one -> one.expected().orElseThrow(), ConfigCommandCodec::expected);
+        return removeGray(io).with(Optional.of(expected));
+    }
+
+    private static Expected expected(Fields<Expected> io) {
+        return new Expected(
+                io.text(Expected::md5),
+                io.flag(Expected::always),
+                io.optional(Expected::metadataDigest, Formats.TEXT));
     }
 
     private static PurgeHistory purgeHistory(Fields<PurgeHistory> io) {

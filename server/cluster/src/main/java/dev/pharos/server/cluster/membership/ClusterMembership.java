@@ -316,6 +316,11 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         return peerMemoryLimits;
     }
 
+    /** Returns the times that the clocks of the other nodes show now. */
+    public List<Long> peerClocks() {
+        return reports.clocks();
+    }
+
     /** Returns why there is no leader, based on what this node knows. */
     public Fault noLeader() {
         return currentStatus().noLeader();

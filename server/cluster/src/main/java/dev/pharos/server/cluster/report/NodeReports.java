@@ -10,6 +10,7 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.SeedNode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -137,6 +138,19 @@ public final class NodeReports implements PeerNetwork.MessageHandler {
         return Optional.ofNullable(receivedReports.get(node))
                 .filter(one -> one.atMillis >= since)
                 .map(ReceivedReport::report);
+    }
+
+    /** Returns the times that the clocks of the nodes with a valid report show now. */
+    public List<Long> clocks() {
+        long now = runtime.steadyMillis();
+        List<Long> times = new ArrayList<>();
+        for (ReceivedReport one : receivedReports.values()) {
+            long age = now - one.atMillis;
+            if (age <= maxAge.toMillis()) {
+                one.report.sentAtMillis().ifPresent(sent -> times.add(sent + age));
+            }
+        }
+        return times;
     }
 
     /** Returns the latest report of each node, including expired reports. */

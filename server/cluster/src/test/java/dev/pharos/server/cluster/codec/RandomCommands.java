@@ -108,7 +108,16 @@ final class RandomCommands {
                             author(),
                             random.nextLong());
             case 1 -> new ConfigCommand.Remove(key(), author(), random.nextLong());
-            case 2 -> new ConfigCommand.RemoveGray(key(), text(), author(), random.nextLong());
+            case 2 ->
+                    new ConfigCommand.RemoveGray(
+                            key(),
+                            text(),
+                            Optional.of(
+                                            new ConfigCommand.Expected(
+                                                    text(), true, Optional.of(text())))
+                                    .filter(_ -> random.nextBoolean()),
+                            author(),
+                            random.nextLong());
             case 3 ->
                     new ConfigCommand.PurgeHistory(
                             random.nextLong(), random.nextInt(), random.nextLong());

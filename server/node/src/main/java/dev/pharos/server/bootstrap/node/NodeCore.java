@@ -113,6 +113,7 @@ final class NodeCore {
                         membership.map(ClusterMembership::levels).orElse(MemberLevels.ALONE),
                         state);
         membership.ifPresent(members -> members.requireLevel(state.level()::get));
+        membership.ifPresent(members -> state.configs().clock().setPeers(members::peerClocks));
         encryption = new Encryption(settings, state);
         log = restoreState(storage).wrapped(gate::guard).wrapped(encryption::inFrontOf);
         components.ephemeralSnapshot().map(Path::getParent).ifPresent(this::watchDisk);

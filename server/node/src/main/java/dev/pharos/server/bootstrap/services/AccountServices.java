@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.services;
 
+import dev.pharos.core.hold.HoldState;
 import dev.pharos.server.api.json.ai.JsonLayouts;
 import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.service.AccessControl;
@@ -59,11 +60,11 @@ public record AccountServices(
                 refusals,
                 new AccountService(accountLog, access, logins),
                 new AuditService(
-                        runtime,
                         historyRetention,
                         accountLog,
                         gate.state().configs(),
                         access,
-                        new SettingChanges(gate.state().configs(), JsonLayouts.ALL)));
+                        new SettingChanges(gate.state().configs(), JsonLayouts.ALL),
+                        gate.state().of(HoldState.SUBJECT)::view));
     }
 }

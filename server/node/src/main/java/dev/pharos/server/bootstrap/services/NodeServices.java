@@ -104,7 +104,7 @@ public record NodeServices(
         ConfigLog configLog =
                 new ConfigLog(
                         runtime,
-                        new HoldEndingLog(log.configs(), held),
+                        new HoldEndingLog(log.configs(), held, access.audit()),
                         configState,
                         components.configMemory(),
                         memory,

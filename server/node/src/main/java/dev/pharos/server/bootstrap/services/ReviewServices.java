@@ -88,7 +88,7 @@ public record ReviewServices(
                 new RequestService(log, guard, planner, approved, publisher, gray),
                 new ProtectionService(log, guard, namespaces, hasDatabase),
                 new GrayService(configs, approved, guard),
-                new RollbackPlanner(past, planner, approved, log));
+                new RollbackPlanner(past, planner, approved));
     }
 
     /**

@@ -1,9 +1,11 @@
 package dev.pharos.server.remote.link;
 
+import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.NamespaceDefinition;
+import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
@@ -199,7 +201,17 @@ public final class RemoteConfigs implements ConfigSide {
     @Override
     public boolean lacksHistory(ConfigKey key) throws IOException {
         return revealsDetails()
-                && history(key, 1).read(json -> product.data(json).number("totalCount", -1) == 0);
+                && history(key, HISTORY_PAGE).read(json -> hasOnlyObserved(product.data(json)));
+    }
+
+    private static boolean hasOnlyObserved(JsonObject page) {
+        return page.number("totalCount", -1)
+                == page.objects("pageItems").stream().filter(RemoteConfigs::isObserved).count();
+    }
+
+    /** A Pharos records a loss in its history, although no user has made that change. */
+    private static boolean isObserved(JsonObject row) {
+        return row.text("srcUser", "").equals(BuiltInUsers.DATABASE);
     }
 
     @Override
@@ -211,7 +223,7 @@ public final class RemoteConfigs implements ConfigSide {
     /** Includes the time, because a restored database uses its ids again. */
     private static Optional<String> lastGrayChange(List<JsonObject> rows) {
         for (JsonObject row : rows) {
-            if (row.text("publishType", "").equals("gray")) {
+            if (row.text("publishType", "").equals("gray") && !isObserved(row)) {
                 return Optional.of(
                         row.text("id", "")
                                 + " "
@@ -263,7 +275,7 @@ public final class RemoteConfigs implements ConfigSide {
         if (product.kind() == Product.Kind.R_NACOS) {
             return List.of();
         }
-        RemoteHttp.Response response = beta("GET", key);
+        RemoteHttp.Response response = beta("GET", key, Map.of());
         if (response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
             return List.of();
         }
@@ -276,7 +288,7 @@ public final class RemoteConfigs implements ConfigSide {
     }
 
     @Override
-    public void startGray(ConfigKey key, Gray gray, String expectedMd5) throws IOException {
+    public void startGray(ConfigKey key, Gray gray, Expected expected) throws IOException {
         if (product.pharosId().isEmpty()
                 && gray.addresses().stream().anyMatch(one -> one.endsWith("%"))) {
             throw new RefusedException(new Phrase("Nacos has no gray release by percentage"));
@@ -286,19 +298,38 @@ public final class RemoteConfigs implements ConfigSide {
         }
         Map<String, String> form = new Version(gray.content(), ConfigMetadata.NONE).toParameters();
         form.putAll(parameters(key));
-        requireDone(http.post(path(), form, Map.of("betaIps", String.join(",", gray.addresses()))));
+        Map<String, String> headers = headers(expected);
+        headers.put("betaIps", String.join(",", gray.addresses()));
+        requireDone(http.post(path(), form, headers));
     }
 
     @Override
-    public void stopGray(ConfigKey key) throws IOException {
-        requireDone(beta("DELETE", key));
+    public void stopGray(ConfigKey key, Expected expected) throws IOException {
+        requireDone(beta("DELETE", key, headers(expected)));
+    }
+
+    /** Returns the headers with which a Pharos checks a condition. Other servers get none. */
+    private Map<String, String> headers(Expected expected) {
+        Map<String, String> headers = new HashMap<>();
+        if (product.pharosId().isEmpty()) {
+            return headers;
+        }
+        if (expected.md5().isEmpty()) {
+            headers.put("If-None-Match", "*");
+        } else {
+            headers.put("If-Match", expected.md5());
+        }
+        expected.metadataDigest().ifPresent(digest -> headers.put("Pharos-If-Details", digest));
+        return headers;
     }
 
     /** Sends a request about the gray release by address, which Nacos calls beta. */
-    private RemoteHttp.Response beta(String method, ConfigKey key) throws IOException {
+    private RemoteHttp.Response beta(String method, ConfigKey key, Map<String, String> headers)
+            throws IOException {
         return product.isV3()
-                ? http.send(method, path() + "/beta", parameters(key))
-                : http.send(method, path(), Forms.with(parameters(key), "beta", "true"));
+                ? http.sendQuery(method, path() + "/beta", parameters(key), headers)
+                : http.sendQuery(
+                        method, path(), Forms.with(parameters(key), "beta", "true"), headers);
     }
 
     private static Gray grayOfPharos(JsonObject json) {
@@ -391,20 +422,27 @@ public final class RemoteConfigs implements ConfigSide {
     @Override
     public void publish(ConfigKey key, Version version, String expectedMd5) throws IOException {
         for (ConfigIndex index : holders(key)) {
-            publish(index, key, version, expectedMd5);
+            publish(index, key, version, new Expected(expectedMd5, true));
         }
     }
 
-    private void publish(ConfigIndex index, ConfigKey key, Version version, String expectedMd5)
+    @Override
+    public void replace(ConfigKey key, Version version, Version current) throws IOException {
+        for (ConfigIndex index : holders(key)) {
+            publish(index, key, version, current.unchanged());
+        }
+    }
+
+    private void publish(ConfigIndex index, ConfigKey key, Version version, Expected expected)
             throws IOException {
         // No content has the md5 "0". So this value lets the server create the configuration, but
         // not replace one.
         String casMd5 =
-                expectedMd5.isEmpty()
+                expected.md5().isEmpty()
                         ? "0"
                         : index.storedMd5(key)
                                 .filter(md5 -> md5.matches("\\p{Alnum}+"))
-                                .orElse(expectedMd5);
+                                .orElse(expected.md5());
         Map<String, String> form = version.toParameters();
         form.put("src_user", author);
         form.putAll(parameters(key, index.tenant()));
@@ -416,7 +454,9 @@ public final class RemoteConfigs implements ConfigSide {
         if (isLarge) {
             publishOverGrpc(key, index.tenant(), form, casMd5);
         } else {
-            requireDone(http.post(path(), form, Map.of("casMd5", casMd5)));
+            Map<String, String> headers = headers(expected);
+            headers.put("casMd5", casMd5);
+            requireDone(http.post(path(), form, headers));
         }
         index.update(key, Optional.of(new Stored(version, version.content().md5(), author)));
     }
@@ -446,7 +486,8 @@ public final class RemoteConfigs implements ConfigSide {
     @Override
     public void remove(ConfigKey key, String expectedMd5) throws IOException {
         for (ConfigIndex index : holders(key)) {
-            requireDone(http.send("DELETE", path(), parameters(key, index.tenant())));
+            Map<String, String> headers = headers(new Expected(expectedMd5, true));
+            requireDone(http.sendQuery("DELETE", path(), parameters(key, index.tenant()), headers));
             index.update(key, Optional.empty());
         }
     }

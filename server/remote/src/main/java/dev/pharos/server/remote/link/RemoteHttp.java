@@ -173,11 +173,17 @@ public final class RemoteHttp implements AutoCloseable {
 
     /** Sends a request whose parameters are in the query. */
     Response send(String method, String path, Map<String, String> query) throws IOException {
+        return sendQuery(method, path, query, Map.of());
+    }
+
+    Response sendQuery(
+            String method, String path, Map<String, String> query, Map<String, String> headers)
+            throws IOException {
         return send(
                 method,
                 query.isEmpty() ? path : path + "?" + Forms.encode(query),
                 Map.of(),
-                Map.of());
+                headers);
     }
 
     /** Sends a request. If the server denies it, logs in again and repeats it once. */

@@ -16,6 +16,7 @@ import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -110,8 +111,9 @@ public record ConfigListenService(
                         : selected.content().isReadable()
                                 && !selected.content().md5().equals(listened.md5());
         return isDifferent
-                && !holds.isHeld(listened.key(), listened.md5())
-                && !holds.protects(listened.key(), application);
+                && (holds.isEndedBy(Optional.ofNullable(selected))
+                        || (!holds.isHeld(listened.key(), listened.md5())
+                                && !holds.protects(listened.key(), application)));
     }
 
     /**

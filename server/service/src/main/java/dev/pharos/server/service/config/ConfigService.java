@@ -1,6 +1,7 @@
 package dev.pharos.server.service.config;
 
 import dev.pharos.core.access.Action;
+import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.ConfigReader;
 import dev.pharos.core.config.ConfigValidator;
@@ -116,12 +117,12 @@ public final class ConfigService {
     }
 
     /**
-     * Returns the configurations that a removal by ids selects, and ignores unknown ids. Throws a
+     * Returns the removals of the configurations with these ids, and ignores unknown ids. Throws a
      * {@code Denied} fault unless the caller may remove all of them.
      *
      * @param namespace if present, the ids of other namespaces count as unknown
      */
-    public List<ConfigKey> selectForRemoval(
+    public List<ConfigEdit.Remove> selectForRemoval(
             Caller caller, List<Long> ids, Optional<Namespace> namespace) {
         List<Configuration> found =
                 ids.stream()
@@ -136,14 +137,18 @@ public final class ConfigService {
             }
             log.guard().admit(caller, config.key());
         }
-        return found.stream().map(Configuration::key).distinct().toList();
+        return found.stream()
+                .map(Configuration::key)
+                .distinct()
+                .map(key -> new ConfigEdit.Remove(key, Optional.empty(), true))
+                .toList();
     }
 
-    /** Removes several main versions, each as {@link #remove} does. */
-    public CompletionStage<Void> removeAll(Caller caller, List<ConfigKey> keys) {
+    /** Makes several removals, each in its own write. */
+    public CompletionStage<Void> removeAll(Caller caller, List<ConfigEdit.Remove> edits) {
         CompletionStage<Void> removed = CompletableFuture.completedStage(null);
-        for (ConfigKey key : keys) {
-            removed = removed.thenCombine(remove(caller, key), (_, _) -> null);
+        for (ConfigEdit edit : edits) {
+            removed = removed.thenCombine(write(caller, edit), (_, _) -> null);
         }
         return removed;
     }
@@ -152,7 +157,8 @@ public final class ConfigService {
      * Works like {@link #removeAll}, but refuses to damage a skill, a prompt, an MCP server or an
      * agent.
      */
-    public CompletionStage<Void> removeWithoutDamage(Caller caller, List<ConfigKey> keys) {
+    public CompletionStage<Void> removeWithoutDamage(Caller caller, List<ConfigEdit.Remove> edits) {
+        List<ConfigKey> keys = edits.stream().map(ConfigEdit::key).toList();
         keys.forEach(key -> log.access().requireWrite(caller, key));
         Runnable check =
                 () ->
@@ -164,7 +170,7 @@ public final class ConfigService {
                                                                 key -> key,
                                                                 _ -> Optional.empty())));
         return CompletableFuture.runAsync(check, editor.runtime().tasks())
-                .thenCompose(_ -> removeAll(caller, keys));
+                .thenCompose(_ -> removeAll(caller, edits));
     }
 
     /** Writes a patch, unless it would damage a skill, a prompt, an MCP server or an agent. */
@@ -209,16 +215,18 @@ public final class ConfigService {
      * Removes the gray release that selects clients by IP address, which Nacos calls a beta
      * release. Fails with {@code NotFound} if there is none.
      */
-    public CompletionStage<Void> removeBeta(Caller caller, ConfigKey key) {
-        return write(caller, new ConfigEdit.StopGray(key, GrayRelease.AddressRule.NAME));
+    public CompletionStage<Void> removeBeta(
+            Caller caller, ConfigKey key, Optional<Expected> expected) {
+        return write(caller, new ConfigEdit.StopGray(key, GrayRelease.AddressRule.NAME, expected));
     }
 
     /**
      * Removes the gray release for a tag. As in Nacos 2.5.1, it is not an error if that gray
      * release does not exist.
      */
-    public CompletionStage<Void> removeTag(Caller caller, ConfigKey key, String tag) {
-        return write(caller, new ConfigEdit.StopGray(key, grayName(key, tag)))
+    public CompletionStage<Void> removeTag(
+            Caller caller, ConfigKey key, String tag, Optional<Expected> expected) {
+        return write(caller, new ConfigEdit.StopGray(key, grayName(key, tag), expected))
                 .exceptionallyCompose(
                         failure ->
                                 StageFailures.is(Fault.NotFound.class, failure)
@@ -265,6 +273,7 @@ public final class ConfigService {
             Caller caller, ConfigKey key, ConfigReader reader) {
         Optional<ConfigView.SelectedVersion> found = selectStored(caller, key, reader);
         if (!reader.requiresTag()
+                && !listeners.holds().isEndedBy(found)
                 && listeners.holds().protects(key, () -> Application.of(caller, reader))) {
             throw held(key);
         }

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.config;
 
+import dev.pharos.core.config.ConfigView.SelectedVersion;
 import dev.pharos.core.model.ConfigKey;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +24,14 @@ public interface Holds {
 
     /** Returns whether this configuration is held, or the store may have lost it completely. */
     default boolean isPossible(ConfigKey key) {
+        return false;
+    }
+
+    /**
+     * Returns whether a reader gets a gray release that was published after the loss. That change
+     * ends the hold for the readers that it selects.
+     */
+    default boolean isEndedBy(Optional<SelectedVersion> selected) {
         return false;
     }
 

@@ -48,12 +48,7 @@ public record PastStates(
             List<String> users,
             Optional<InternalConfig> owner,
             Optional<PastState.Unknown> doubt,
-            boolean undoesEarlierTime) {
-
-        public Past with(PastState other) {
-            return new Past(key, other, users, owner, doubt, undoesEarlierTime);
-        }
-    }
+            boolean undoesEarlierTime) {}
 
     /**
      * The configurations that exist or have a history, sorted by key.

@@ -33,6 +33,8 @@ final class Timeline {
     private Optional<HistoryRow> lastBefore = Optional.empty();
     private Optional<HistoryRow> firstSince = Optional.empty();
 
+    private Optional<HistoryRow> recovery = Optional.empty();
+
     /** The number of rows, including the rows of gray releases. */
     private int rows;
 
@@ -58,6 +60,9 @@ final class Timeline {
         } else {
             firstSince = firstSince.or(() -> Optional.of(row));
             users.add(row.changed().author().user());
+            if (row.changed().author().isRecovering()) {
+                recovery = Optional.of(row);
+            }
         }
     }
 
@@ -124,9 +129,28 @@ final class Timeline {
                                                 .with("entry", cut.number())));
     }
 
+    /**
+     * Before a recovery, the applications ran with a content that the store lacked. A cut at a
+     * history entry may undo a recovery, because the user has named that change.
+     */
+    private Optional<Unknown> recovered() {
+        return recovery.filter(_ -> cut.isByTime())
+                .map(
+                        row ->
+                                new Unknown(
+                                        Cause.DATA_LOSS,
+                                        new Phrase(
+                                                        "the store lacked the content of the"
+                                                                + " applications at that time, and"
+                                                                + " history entry {entry} has recovered"
+                                                                + " it. Choose a time after that entry")
+                                                .with("entry", row.number())));
+    }
+
     PastState state(HistoryReach reach, LateRows late) {
         Optional<Unknown> unknown =
-                reach.unknown()
+                recovered()
+                        .or(reach::unknown)
                         .or(() -> clockConflict(late))
                         .or(
                                 () ->

@@ -6,6 +6,7 @@ import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigCommand.ChangeSet;
 import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigCommand.Publish;
+import dev.pharos.core.config.ConfigCommand.RemoveGray;
 import dev.pharos.core.config.ConfigCommand.Step;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigOutcome;
@@ -52,6 +53,9 @@ public record EncryptingLog(
             return switch ((Command<?>) command) {
                 case Publish publish when publish.key().isCipher() ->
                         CommitHandler.typed(appendConfig(publish, deadline));
+                case RemoveGray remove
+                        when remove.key().isCipher() && remove.expected().isPresent() ->
+                        CommitHandler.typed(appendConfig(remove, deadline));
                 case ChangeSet set when set.keys().stream().anyMatch(ConfigKey::isCipher) ->
                         CommitHandler.typed(appendConfig(set, deadline));
                 case ReviewCommand review ->
@@ -93,7 +97,23 @@ public record EncryptingLog(
             case Publish publish ->
                     publish.with(
                             encrypted(publish.key(), publish.content()),
-                            publish.expected().map(one -> storedCondition(publish, one)));
+                            publish.expected()
+                                    .map(
+                                            one ->
+                                                    storedCondition(
+                                                            publish.key(),
+                                                            publish.gray()
+                                                                    .map(GrayRelease.Rule::name),
+                                                            one)));
+            case RemoveGray remove ->
+                    remove.with(
+                            remove.expected()
+                                    .map(
+                                            one ->
+                                                    storedCondition(
+                                                            remove.key(),
+                                                            Optional.of(remove.name()),
+                                                            one)));
             case ChangeSet set -> {
                 SortedMap<ConfigKey, String> expected = new TreeMap<>(set.expected());
                 expected.replaceAll((key, md5) -> storedMd5(key, Optional.empty(), md5));
@@ -105,8 +125,8 @@ public record EncryptingLog(
         };
     }
 
-    private Expected storedCondition(Publish publish, Expected clear) {
-        String md5 = storedMd5(publish.key(), publish.gray(), clear.md5());
+    private Expected storedCondition(ConfigKey key, Optional<String> gray, Expected clear) {
+        String md5 = storedMd5(key, gray, clear.md5());
         return new Expected(md5, clear.always(), clear.metadataDigest());
     }
 
@@ -165,9 +185,9 @@ public record EncryptingLog(
                 .orElse("");
     }
 
-    private String storedMd5(ConfigKey key, Optional<GrayRelease.Rule> gray, String md5) {
+    private String storedMd5(ConfigKey key, Optional<String> gray, String md5) {
         return Optional.ofNullable(configs.storedCiphers().get(key))
-                .flatMap(view -> view.content(gray.map(GrayRelease.Rule::name)))
+                .flatMap(view -> view.content(gray))
                 .filter(stored -> keys.apply(key, stored).requireReadable().md5().equals(md5))
                 .map(ConfigContent::md5)
                 .orElse(md5);

@@ -2,6 +2,7 @@ package dev.pharos.server.service.hold;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigValidator;
+import dev.pharos.core.config.ConfigView.SelectedVersion;
 import dev.pharos.core.hold.Hold;
 import dev.pharos.core.hold.HoldCommand;
 import dev.pharos.core.hold.HoldOwners;
@@ -112,6 +113,11 @@ public final class HeldConfigs implements Holds {
     @Override
     public boolean isHeld(ConfigKey key, String md5) {
         return isInForce(key) && !md5.isEmpty() && store.mayHaveLost(key, md5);
+    }
+
+    @Override
+    public boolean isEndedBy(Optional<SelectedVersion> selected) {
+        return selected.flatMap(SelectedVersion::gray).filter(store::isNew).isPresent();
     }
 
     @Override

@@ -69,7 +69,10 @@ public final class HoldJob implements AutoCloseable {
         node.dispatcher()
                 .setHeldListeners(
                         (key, channel) ->
-                                held.isInForce(key) && held.isHeld(key, channel.md5(key)));
+                                held.isInForce(key)
+                                        && held.isHeld(key, channel.md5(key))
+                                        && !held.store()
+                                                .mayHaveNewGray(key, channel.subscriber().ip()));
         held.setBeginListener(
                 key -> {
                     silenced.add(key);

@@ -1,6 +1,8 @@
 package dev.pharos.server.service.hold;
 
+import dev.pharos.core.config.ConfigReader;
 import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -80,6 +82,21 @@ public final class StoreKnowledge {
     /** Returns whether the store knows neither this content nor a change that has replaced it. */
     boolean mayHaveLost(ConfigKey key, String md5) {
         return isYoung() && !isWrittenSinceBeginning(key) && !knows(key, md5);
+    }
+
+    boolean isNew(GrayRelease gray) {
+        return gray.modified().atMillis() >= beganMillis;
+    }
+
+    /** Includes all releases by tag, because a client can send another tag with each read. */
+    boolean mayHaveNewGray(ConfigKey key, String ip) {
+        return configs.view(key).stream()
+                .flatMap(view -> view.grays().stream())
+                .filter(this::isNew)
+                .anyMatch(
+                        gray ->
+                                gray.rule() instanceof GrayRelease.TagRule
+                                        || gray.rule().matches(ConfigReader.at(ip)));
     }
 
     boolean hasMainVersion(ConfigKey key) {

@@ -11,6 +11,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.core.review.ConfigChange;
 import dev.pharos.core.review.ConfigChange.Version;
+import dev.pharos.server.service.config.edit.ApprovedChanges;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ProposedEdit;
 import dev.pharos.server.service.config.namespace.NamespaceService;
@@ -18,7 +19,6 @@ import dev.pharos.server.service.recovery.ClusterCaches.Survey;
 import dev.pharos.server.service.recovery.RecoveryResult.RecoveryRequest;
 import dev.pharos.server.service.recovery.RecoveryResult.SkippedConfig;
 import dev.pharos.server.service.review.ChangePlanner;
-import dev.pharos.server.service.review.Recoveries;
 import dev.pharos.server.service.review.RequestService;
 import dev.pharos.server.service.review.RequestService.Start;
 import dev.pharos.server.spi.Caller;
@@ -176,7 +176,7 @@ final class RecoveryRun {
             createNamespace();
             Start start = requests.needsApproval(caller, namespace) ? Start.REVIEW : Start.PUBLISH;
             var all = new ChangePlanner.Edits(List.copyOf(edits), _ -> true, true);
-            requests.create(caller, namespace, Recoveries.NOTE, all, start)
+            requests.create(caller, namespace, ApprovedChanges.RECOVERY_NOTE, all, start)
                     .ifPresent(
                             request ->
                                     made.add(

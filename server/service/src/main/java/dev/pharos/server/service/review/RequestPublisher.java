@@ -70,7 +70,7 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ApprovedCha
         try {
             approved.catchUp();
             requireCurrent(caller, request);
-            approved.publish(caller, request.proposal().changes(), begun.publication());
+            approved.publish(caller, request.proposal(), begun.publication());
         } catch (FaultException e) {
             if (e.fault() instanceof Fault.OutcomeUnknown(Duration waited, _)) {
                 throw new FaultException(

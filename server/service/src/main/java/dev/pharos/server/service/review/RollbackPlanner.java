@@ -44,8 +44,7 @@ import java.util.stream.Stream;
  * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and its methods
  * block.
  */
-public record RollbackPlanner(
-        PastStates states, ChangePlanner planner, ApprovedChanges approved, ReviewLog reviews) {
+public record RollbackPlanner(PastStates states, ChangePlanner planner, ApprovedChanges approved) {
 
     /**
      * The size of a part of a rollback that exceeds one change request. Such a rollback cannot be
@@ -138,7 +137,6 @@ public record RollbackPlanner(
                 .ifPresent(HistoryArchive::recordOutsideChanges);
         HistoryCut cut = cut(selection.to());
         PastStates.Found found = states.before(cut, selection.namespace(), exactKeys(selection));
-        Recoveries recoveries = Recoveries.after(cut, reviews.view().requests().values());
         List<Past> readable =
                 states.history()
                         .log()
@@ -146,7 +144,7 @@ public record RollbackPlanner(
                         .readable(
                                 caller,
                                 Resource.configs(selection.namespace()),
-                                found.configs().stream().map(recoveries::applyTo).toList(),
+                                found.configs(),
                                 one -> Resource.of(one.key()));
         requireKnownNames(selection, readable);
         Optional<Unknown> missing = found.gap().filter(_ -> selection.names().isEmpty());
@@ -197,7 +195,7 @@ public record RollbackPlanner(
 
     private HistoryCut cut(Target target) {
         ConfigStateMachine stored = states.history().stateMachine();
-        Instant now = Instant.ofEpochMilli(states.history().runtime().millis());
+        Instant now = Instant.ofEpochMilli(stored.clock().millis());
         return switch (target) {
             case Target.Entry(long number) ->
                     HistoryCut.before(stored, number)

@@ -93,7 +93,7 @@ final class HoldTest {
                             runtime,
                             new ConfigLog(
                                     runtime,
-                                    new HoldEndingLog(log, held),
+                                    new HoldEndingLog(log, held, access.audit()),
                                     stateMachine,
                                     new ConfigLog.Limits("", 1 << 20, 1 << 20, 1 << 20),
                                     new MemoryMonitor(findings, () -> StateMemoryLimits.NONE),
@@ -145,6 +145,23 @@ final class HoldTest {
         assertThat(listener.isTold).isTrue();
         assertThat(findings.now()).isEmpty();
         assertThat(held.recorded().owners().isEmpty()).isTrue();
+    }
+
+    @Test
+    void aGrayReleaseEndsTheHoldOnlyForTheClientsThatItSelects() {
+        begin();
+        listen("last copy");
+
+        write("for others", Optional.of(new GrayRelease.AddressRule("10.2.2.2")));
+        assertThat(changed(KEY, md5("last copy"))).isFalse();
+        assertThatThrownBy(this::read).hasMessageContaining("it is held");
+
+        Listener listener = listen("last copy");
+        write("canary", Optional.of(new GrayRelease.AddressRule("127.0.0.1")));
+        runtime.pass(MOMENT);
+        assertThat(listener.isTold).isTrue();
+        assertThat(changed(KEY, md5("last copy"))).isTrue();
+        assertThat(read()).contains("canary");
     }
 
     @Test

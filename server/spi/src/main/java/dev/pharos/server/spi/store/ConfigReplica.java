@@ -25,6 +25,11 @@ public interface ConfigReplica {
     /** Returns the object that decrypts the stored contents. */
     Decryption decryption();
 
+    /** Returns the time for a change, in whole seconds, given the time of the database. */
+    default long changeMillis(long databaseMillis) {
+        return databaseMillis;
+    }
+
     /** Replaces the state. Subscribers are notified of the differences. */
     CompletionStage<Long> restore(ConfigState.Snapshot snapshot);
 }

@@ -405,7 +405,7 @@ public final class ChangeApplier {
     void recordObserved(Session session) throws SQLException {
         while (!observed.isEmpty()) {
             try {
-                observed.element().write(session, tables());
+                observed.element().write(session, tables(), this::changeMillis);
             } catch (SQLException e) {
                 if (SqlErrors.isOfConnection(e)) {
                     throw e;
@@ -498,5 +498,9 @@ public final class ChangeApplier {
     /** Returns how many times all tables have been loaded. Thread-safe. */
     int loads() {
         return loads;
+    }
+
+    long changeMillis(long databaseMillis) {
+        return dependencies.replica().changeMillis(databaseMillis);
     }
 }

@@ -364,7 +364,7 @@ final class GroupWriter {
             }
             commands = set.steps();
         }
-        long nowMillis = to.head().nowMillis();
+        long nowMillis = applier.changeMillis(to.head().nowMillis());
         List<Logged> rows = new ArrayList<>();
         ConfigOutcome outcome = new ConfigOutcome.Done(revision - 1);
         for (ConfigCommand command : commands) {
@@ -390,6 +390,7 @@ final class GroupWriter {
         return switch (command) {
             case Publish publish when publish.expected().isPresent() ->
                     publish.with(publish.content(), Optional.empty());
+            case ConfigCommand.RemoveGray remove -> remove.with(Optional.empty());
             default -> command;
         };
     }

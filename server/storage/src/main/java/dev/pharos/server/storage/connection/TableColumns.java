@@ -267,6 +267,7 @@ public final class TableColumns {
      */
     public String addresses(String table, Author author) {
         String both = cut(table, "src_ip", author.addresses());
-        return both.equals(author.addresses()) ? both : cut(table, "src_ip", author.connectionIp());
+        String one = author.isRecovering() ? author.ip() : author.connectionIp();
+        return both.equals(author.addresses()) ? both : cut(table, "src_ip", one);
     }
 }

@@ -4,9 +4,13 @@ import dev.pharos.core.config.Author;
 import dev.pharos.core.config.ConfigState.Snapshot;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.Configuration.AuditStamp;
+import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryGap;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.HistoryRow.Operation;
+import dev.pharos.core.config.HistoryRow.Release;
+import dev.pharos.core.config.HistoryRow.RowWithBody;
 import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.spi.store.Decryption;
@@ -18,11 +22,12 @@ import dev.pharos.server.storage.tables.Tables;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,8 +42,10 @@ import java.util.stream.Stream;
 public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, long lastRow) {
     private static final Author AUTHOR = new Author(BuiltInUsers.DATABASE, "");
 
-    /** A change of a main version, with the version that its history row holds. */
-    public record Change(Operation operation, Configuration version) {}
+    /** A history row that gets its author and its time when it is written. */
+    public interface Change {
+        RowWithBody row(AuditStamp by);
+    }
 
     /**
      * Compares the served configurations with the tables. Returns empty if there is nothing to
@@ -82,69 +89,105 @@ public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, lo
 
     private static List<Change> changes(
             Snapshot served, Snapshot tables, Decryption decryption, List<HistoryRow> unknown) {
-        Set<ConfigKey> replaced =
-                formal(ReplacedVersions.between(served, tables, decryption).views()).keySet();
+        List<ConfigView> replaced = ReplacedVersions.between(served, tables, decryption).views();
         // An unknown row may also be an old row that the limits of the memory have dropped.
         Map<ConfigKey, Long> newestKnown = new HashMap<>();
         served.history().forEach(row -> newestKnown.merge(row.key(), row.number(), Math::max));
         long oldestKnown = served.history().stream().mapToLong(HistoryRow::number).min().orElse(0);
-        Set<ConfigKey> withNewRows =
+        Set<Release> withNewRows =
                 unknown.stream()
-                        .filter(row -> row.gray().isEmpty())
                         .filter(
                                 row ->
                                         row.number()
                                                 >= newestKnown.getOrDefault(row.key(), oldestKnown))
-                        .map(HistoryRow::key)
+                        .map(HistoryRow::release)
                         .collect(Collectors.toSet());
-        Map<ConfigKey, Configuration> left = formal(tables.views());
+        Set<Release> lost = versions(replaced).keySet();
+        Map<Release, Version> left = versions(tables.views());
         List<Change> changes = new ArrayList<>();
-        for (Configuration before : formal(served.views()).values()) {
-            Configuration now = left.remove(before.key());
-            if (replaced.contains(before.key())
-                    || (!withNewRows.contains(before.key())
-                            && (now == null || !TableComparison.hasSameFields(before, now)))) {
-                changes.add(new Change(now == null ? Operation.DELETE : Operation.UPDATE, before));
-            }
-        }
+        versions(served.views())
+                .forEach(
+                        (release, before) -> {
+                            Version now = left.remove(release);
+                            if (lost.contains(release)
+                                    || (!withNewRows.contains(release)
+                                            && (now == null || !before.hasSameFields(now)))) {
+                                changes.add(
+                                        before.change(
+                                                now == null ? Operation.DELETE : Operation.UPDATE));
+                            }
+                        });
         left.keySet().removeAll(withNewRows);
-        left.values().forEach(now -> changes.add(new Change(Operation.INSERT, now)));
+        left.values().forEach(now -> changes.add(now.change(Operation.INSERT)));
         return changes;
     }
 
-    private static Map<ConfigKey, Configuration> formal(List<ConfigView> views) {
-        Map<ConfigKey, Configuration> all = new TreeMap<>();
-        views.forEach(view -> view.formal().ifPresent(one -> all.put(view.key(), one)));
+    private static Map<Release, Version> versions(List<ConfigView> views) {
+        Map<Release, Version> all = new LinkedHashMap<>();
+        for (ConfigView view : views) {
+            view.formal().ifPresent(one -> all.put(new Release(view.key(), ""), new Main(one)));
+            for (GrayRelease gray : view.grays()) {
+                all.put(new Release(view.key(), gray.rule().name()), new Gray(view.key(), gray));
+            }
+        }
         return all;
+    }
+
+    private sealed interface Version {
+        Change change(Operation operation);
+
+        /** Compares everything except the content. */
+        boolean hasSameFields(Version other);
+    }
+
+    private record Main(Configuration config) implements Version {
+        @Override
+        public Change change(Operation operation) {
+            return by -> RowWithBody.unnumbered(operation, config, by);
+        }
+
+        @Override
+        public boolean hasSameFields(Version other) {
+            return other instanceof Main(var now) && TableComparison.hasSameFields(config, now);
+        }
+    }
+
+    private record Gray(ConfigKey key, GrayRelease release) implements Version {
+        @Override
+        public Change change(Operation operation) {
+            return by -> RowWithBody.unnumbered(operation, key, release, by);
+        }
+
+        @Override
+        public boolean hasSameFields(Version other) {
+            return other instanceof Gray(_, var now) && release.rule().equals(now.rule());
+        }
     }
 
     /**
      * Writes the rows, commits, and makes all nodes reload the tables. Every node has found the
-     * same changes, so a configuration that has got a row since the reload is left out.
+     * same changes, so a release that has got a row since the reload is left out.
+     *
+     * @param clock returns the time for the rows, given the time of the database
      */
-    public void write(Session session, Tables tables) throws SQLException {
+    public void write(Session session, Tables tables, LongUnaryOperator clock) throws SQLException {
         // The queries below must see everything that was committed before the lock.
         session.rollback();
         ChangeLog.Head head = ChangeLog.lock(session);
-        Set<ConfigKey> recorded = tables.changedAfter(session, lastRow);
-        var stamp = new Configuration.AuditStamp(AUTHOR, head.nowMillis());
-        List<HistoryRow.RowWithBody> rows =
+        Set<Release> recorded = tables.changedAfter(session, lastRow);
+        var stamp = new AuditStamp(AUTHOR, clock.applyAsLong(head.nowMillis()));
+        List<RowWithBody> rows =
                 Stream.concat(
                                 gap.stream()
                                         .map(
                                                 one ->
                                                         new HistoryGap(
                                                                         one.knownMillis(),
-                                                                        head.nowMillis())
+                                                                        stamp.atMillis())
                                                                 .row()),
-                                changes.stream()
-                                        .map(
-                                                one ->
-                                                        HistoryRow.RowWithBody.unnumbered(
-                                                                one.operation(),
-                                                                one.version(),
-                                                                stamp)))
-                        .filter(one -> !recorded.contains(one.row().key()))
+                                changes.stream().map(one -> one.row(stamp)))
+                        .filter(one -> !recorded.contains(one.row().release()))
+                        .filter(one -> tables.canRecord(one.row()))
                         .toList();
         if (rows.isEmpty()) {
             session.rollback();

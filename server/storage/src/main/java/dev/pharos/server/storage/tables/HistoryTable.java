@@ -5,6 +5,7 @@ import dev.pharos.core.config.CommitStamp;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.config.HistoryRow.Release;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.spi.store.HistoryArchive;
@@ -49,12 +50,6 @@ public record HistoryTable(TableColumns columns) {
 
     /** MySQL converts a later time to NULL, which would match no row. */
     private static final long TIME_MAX_MILLIS = Integer.MAX_VALUE * 1_000L;
-
-    /**
-     * Identifies the main version or a gray release of a configuration. {@code gray} is empty for
-     * the main version.
-     */
-    private record Release(ConfigKey key, String gray) {}
 
     private String keyColumns() {
         return "nid, data_id, group_id, tenant_id, app_name, "
@@ -149,11 +144,11 @@ public record HistoryTable(TableColumns columns) {
         return session.find(selectRows("0", "nid = ?"), row -> read(row, new HashMap<>()), number);
     }
 
-    /** Returns the configurations whose main version has a row with a higher number. */
-    Set<ConfigKey> changedAfter(Session session, long number) throws SQLException {
-        Set<ConfigKey> keys = new HashSet<>();
-        scan(session, "nid > ?", row -> row.gray().isEmpty(), row -> keys.add(row.key()), number);
-        return keys;
+    /** Returns the releases that have a row with a higher number. */
+    Set<Release> changedAfter(Session session, long number) throws SQLException {
+        Set<Release> releases = new HashSet<>();
+        scan(session, "nid > ?", _ -> true, row -> releases.add(row.release()), number);
+        return releases;
     }
 
     /** Ignores the rows that never expire, because they say nothing about the rows after them. */
@@ -332,7 +327,7 @@ public record HistoryTable(TableColumns columns) {
         }
     }
 
-    private boolean hasPlaceFor(HistoryRow row) {
+    boolean hasPlaceFor(HistoryRow row) {
         return row.gray().isEmpty() || columns.has(NAME, "gray_name");
     }
 

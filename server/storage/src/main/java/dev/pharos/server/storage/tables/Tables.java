@@ -22,6 +22,7 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.config.HistoryRow.Release;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.config.PublicationReceipt;
 import dev.pharos.core.model.ConfigKey;
@@ -294,8 +295,13 @@ public final class Tables {
         history.writeAll(session, rows, tenants);
     }
 
-    /** Returns the configurations whose main version has a history row with a higher number. */
-    public Set<ConfigKey> changedAfter(Session session, long row) throws SQLException {
+    /** Returns false for a gray release in tables from before Nacos 2.5. */
+    public boolean canRecord(HistoryRow row) {
+        return history.hasPlaceFor(row);
+    }
+
+    /** Returns the releases that have a history row with a higher number. */
+    public Set<Release> changedAfter(Session session, long row) throws SQLException {
         return history.changedAfter(session, row);
     }
 

@@ -2,6 +2,7 @@ package dev.pharos.server.service.config.edit;
 
 import static dev.pharos.server.spi.StageFailures.await;
 
+import dev.pharos.core.config.Author;
 import dev.pharos.core.config.ConfigCommand.CancelPublication;
 import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigContent;
@@ -12,6 +13,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.core.review.ConfigChange;
 import dev.pharos.core.review.ConfigChange.Version;
 import dev.pharos.server.spi.Caller;
@@ -28,6 +30,8 @@ import java.util.Optional;
  * the caller.
  */
 public record ApprovedChanges(ConfigEditor editor) {
+    /** The note that marks a change request as a recovery. */
+    public static final String RECOVERY_NOTE = "Recover from the caches of applications";
 
     /**
      * Waits until this node has applied all configuration changes that were acknowledged before the
@@ -41,9 +45,9 @@ public record ApprovedChanges(ConfigEditor editor) {
      * Publishes changes for all clients. If the new content of a configuration was being tried out
      * as a gray release, the same write ends that gray release.
      */
-    public void publish(Caller caller, List<ConfigChange> changes, long publication) {
+    public void publish(Caller caller, ChangeRequest.Proposal proposal, long publication) {
         List<ConfigEdit> edits = new ArrayList<>();
-        for (ConfigChange change : changes) {
+        for (ConfigChange change : proposal.changes()) {
             edits.add(
                     change.after().isPresent()
                             ? replacement(change, change.after().get())
@@ -53,7 +57,15 @@ public record ApprovedChanges(ConfigEditor editor) {
                 edits.add(new ConfigEdit.StopGray(change.key(), AddressRule.NAME));
             }
         }
-        await(editor.writeApproved(caller, edits, publication));
+        Author author = caller.author(caller.user());
+        boolean isRecovery = proposal.note().equals(RECOVERY_NOTE);
+        await(
+                editor.writeApproved(
+                        caller, isRecovery ? author.recovering() : author, edits, publication));
+    }
+
+    private void write(Caller caller, List<ConfigEdit> edits) {
+        await(editor.writeApproved(caller, caller.author(caller.user()), edits, 0));
     }
 
     /**
@@ -98,7 +110,7 @@ public record ApprovedChanges(ConfigEditor editor) {
 
     /** Applies the edits that {@link #planRelease} has returned. */
     public void release(Caller caller, List<ConfigEdit> planned) {
-        await(editor.writeApproved(caller, planned, 0));
+        write(caller, planned);
     }
 
     /**
@@ -139,7 +151,7 @@ public record ApprovedChanges(ConfigEditor editor) {
         }
         try {
             if (!edits.isEmpty()) {
-                await(editor.writeApproved(caller, edits, 0));
+                write(caller, edits);
             }
         } catch (FaultException e) {
             if (!(e.fault() instanceof Fault.NotFound)) {
@@ -150,7 +162,7 @@ public record ApprovedChanges(ConfigEditor editor) {
 
     /** Ends one gray release. Fails with {@code NotFound} if it does not exist. */
     public void stopGray(Caller caller, ConfigKey key, String name) {
-        await(editor.writeApproved(caller, List.of(new ConfigEdit.StopGray(key, name)), 0));
+        write(caller, List.of(new ConfigEdit.StopGray(key, name)));
     }
 
     /**

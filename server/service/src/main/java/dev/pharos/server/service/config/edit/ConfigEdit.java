@@ -116,10 +116,9 @@ public sealed interface ConfigEdit {
     }
 
     /** Ends the gray release with this name. */
-    record StopGray(ConfigKey key, String name) implements Resolved {
-        @Override
-        public Optional<Expected> expected() {
-            return Optional.empty();
+    record StopGray(ConfigKey key, String name, Optional<Expected> expected) implements Resolved {
+        public StopGray(ConfigKey key, String name) {
+            this(key, name, Optional.empty());
         }
     }
 

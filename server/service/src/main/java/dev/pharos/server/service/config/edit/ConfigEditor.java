@@ -115,8 +115,9 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
      * @param publication the number that identifies this attempt to publish a change request, or 0
      *     for all other edits
      */
-    CompletionStage<Void> writeApproved(Caller caller, List<ConfigEdit> edits, long publication) {
-        return append(caller, caller.author(caller.user()), resolve(edits), publication);
+    CompletionStage<Void> writeApproved(
+            Caller caller, Author author, List<ConfigEdit> edits, long publication) {
+        return append(caller, author, resolve(edits), publication);
     }
 
     /**
@@ -239,7 +240,7 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
         }
         CompletionStage<Void> done = CompletableFuture.completedStage(null);
         for (Resolved edit : edits) {
-            Optional<Step> step = step(edit, edit.expected(), author, runtime.millis());
+            Optional<Step> step = step(edit, edit.expected(), author, now());
             if (step.isPresent()) {
                 done = done.thenCompose(_ -> log.append(caller, step.get()));
             }
@@ -268,7 +269,7 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
         SortedMap<ConfigKey, String> md5s = new TreeMap<>();
         List<Step> steps = new ArrayList<>();
         // All steps get one time, so that a rollback to any time never splits the set.
-        long now = runtime.millis();
+        long now = now();
         for (Resolved edit : edits) {
             // A condition that checks only the md5 goes into the change set's map "md5s", not into
             // the step. Pharos 0.3.0 would ignore it in a step.
@@ -280,6 +281,10 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
             step(edit, own, author, now).ifPresent(steps::add);
         }
         return new ChangeSet(md5s, steps, publication, now);
+    }
+
+    private long now() {
+        return rules.stateMachine().clock().millis();
     }
 
     private static Optional<Step> step(
@@ -298,7 +303,8 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
                                     now));
             case Remove _ -> Optional.of(new ConfigCommand.Remove(key, author, now));
             case StopGray one ->
-                    Optional.of(new ConfigCommand.RemoveGray(key, one.name(), author, now));
+                    Optional.of(
+                            new ConfigCommand.RemoveGray(key, one.name(), expected, author, now));
             case Keep _ -> Optional.empty();
         };
     }

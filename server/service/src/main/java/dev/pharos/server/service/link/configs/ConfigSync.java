@@ -39,8 +39,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Copies configurations and namespaces across a link. Only one thread at a time may call {@link
@@ -49,7 +47,6 @@ import org.slf4j.LoggerFactory;
 public final class ConfigSync {
     private static final int WRITES_PER_SECOND = 200;
     private static final int RECORDED_MAX = 500;
-    private static final Logger LOG = LoggerFactory.getLogger(ConfigSync.class);
 
     /**
      * The result of one comparison of both sides.
@@ -107,6 +104,11 @@ public final class ConfigSync {
     private final Set<Step> approved = ConcurrentHashMap.newKeySet();
 
     private final Map<Step, Optional<Owner>> knownOwners = new HashMap<>();
+    private final AgreedDetails agreed = new AgreedDetails();
+
+    /** The approved writes of the current run. */
+    private volatile Set<Step> overwriting = Set.of();
+
     private volatile Optional<Result> result = Optional.empty();
 
     /**
@@ -190,8 +192,8 @@ public final class ConfigSync {
                         ? Optional.empty()
                         : result.filter(last -> last.link().equals(link))
                                 .flatMap(Result::details)
-                                .or(() -> Optional.of(new DetailCheck()));
-        Set<Step> agreed = Set.copyOf(approved);
+                                .or(() -> Optional.of(new DetailCheck(agreed)));
+        overwriting = Set.copyOf(approved);
         ConfigPlan plan =
                 ConfigPlan.of(
                         local,
@@ -215,9 +217,9 @@ public final class ConfigSync {
             approved.clear();
             return;
         }
-        plan.prepareWrites(agreed);
+        plan.prepareWrites(overwriting);
         long revision = record(link, entry.revision(), plan.synced);
-        approved.removeAll(agreed);
+        approved.removeAll(overwriting);
         if (!plan.writes.steps.isEmpty()) {
             report(session, link, plan, details, plan.equal, false);
         }
@@ -476,6 +478,7 @@ public final class ConfigSync {
         Optional<Version> current = read.get().current();
         if (wanted.isEmpty()) {
             target.remove(key, step.targetMd5());
+            agreed.record(key, wanted, wanted);
         } else if (step.action() == ConfigPlan.Action.MERGE && current.isPresent()) {
             ConfigContent old = current.get().content();
             String merged = DubboEntries.merge(old.text(), wanted.get().content().text());
@@ -486,22 +489,24 @@ public final class ConfigSync {
                         step.targetMd5());
             }
         } else {
-            target.publish(key, wanted.get(), step.targetMd5());
-            current.ifPresent(before -> logReplacedDetails(key, before, wanted.get()));
+            copy(step, wanted.get(), current, target);
         }
         return true;
     }
 
-    /** The link records only contents, so it cannot tell which side has changed these fields. */
-    private static void logReplacedDetails(ConfigKey key, Version before, Version now) {
-        Map<String, String> replaced = before.details();
-        now.details().forEach(replaced::remove);
-        if (!replaced.isEmpty()) {
-            LOG.warn(
-                    "the link has replaced details of a configuration with the details of its"
-                            + " source: config={} before={}",
-                    key,
-                    replaced);
+    /** Keeps the details of the target if somebody may have edited them. */
+    private void copy(Step step, Version wanted, Optional<Version> current, ConfigSide target)
+            throws IOException {
+        ConfigKey key = step.key();
+        Version written = wanted;
+        if (current.isEmpty()) {
+            target.publish(key, wanted, step.targetMd5());
+        } else {
+            if (target.revealsDetails() && !overwriting.contains(step)) {
+                written = agreed.copyOf(key, wanted, current.get());
+            }
+            target.replace(key, written, current.get());
         }
+        agreed.record(key, Optional.of(wanted), Optional.of(written));
     }
 }

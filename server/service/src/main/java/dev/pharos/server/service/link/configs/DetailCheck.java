@@ -38,8 +38,15 @@ public final class DetailCheck {
     private final Queue<ConfigKey> nextDiffering = new ArrayDeque<>();
     private final Queue<ConfigKey> nextOfAll = new ArrayDeque<>();
 
+    private final AgreedDetails agreed;
+
+    DetailCheck(AgreedDetails agreed) {
+        this.agreed = agreed;
+    }
+
     public void record(ConfigComparison compared) {
         ConfigKey key = compared.key();
+        agreed.record(key, compared.here(), compared.there());
         include(otherGrays, key, !compared.hasSameGrays());
         include(unknownGrays, key, compared.hasUnknownGrays() || !compared.grayFailure().isEmpty());
         if (compared.hasSameContent()

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.link.configs;
 
+import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.service.link.side.ConfigSide;
@@ -59,13 +60,13 @@ final class GrayItems {
         if (!md5(wanted).equals(step.sourceMd5()) || !md5(current).equals(step.targetMd5())) {
             return false;
         }
+        Expected unchanged =
+                current.map(one -> Expected.ofGray(one.content(), one.rule()))
+                        .orElse(Expected.NOTHING);
         if (wanted.isPresent()) {
-            target.startGray(
-                    configOf(step.key()),
-                    wanted.get(),
-                    current.map(one -> one.content().md5()).orElse(""));
+            target.startGray(configOf(step.key()), wanted.get(), unchanged);
         } else {
-            target.stopGray(configOf(step.key()));
+            target.stopGray(configOf(step.key()), unchanged);
         }
         return true;
     }

@@ -9,6 +9,7 @@ import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.link.LinkView;
 import dev.pharos.core.memory.MemorySize;
+import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -98,9 +99,12 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
                         .orElse(""));
     }
 
+    /** Leaves out the rows in which Pharos has recorded a loss, because no user has made them. */
     private List<HistoryRow> history(ConfigKey key) throws RefusedException {
         try {
-            return here.configs().history().recentRows(Caller.NODE, key);
+            return here.configs().history().recentRows(Caller.NODE, key).stream()
+                    .filter(row -> !row.changed().author().user().equals(BuiltInUsers.DATABASE))
+                    .toList();
         } catch (FaultException e) {
             throw new RefusedException(e.fault().phrase());
         }
@@ -149,13 +153,14 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
     }
 
     @Override
-    public void startGray(ConfigKey key, Gray gray, String expectedMd5) throws RefusedException {
-        write(ConfigEdit.Replace.gray(key, gray.content(), gray.rule(), expected(expectedMd5)));
+    public void startGray(ConfigKey key, Gray gray, ConfigCommand.Expected expected)
+            throws RefusedException {
+        write(ConfigEdit.Replace.gray(key, gray.content(), gray.rule(), Optional.of(expected)));
     }
 
     @Override
-    public void stopGray(ConfigKey key) throws RefusedException {
-        write(new ConfigEdit.StopGray(key, GrayRelease.AddressRule.NAME));
+    public void stopGray(ConfigKey key, ConfigCommand.Expected expected) throws RefusedException {
+        write(new ConfigEdit.StopGray(key, GrayRelease.AddressRule.NAME, Optional.of(expected)));
     }
 
     /** Returns the configurations of the link's namespaces that have gray releases. */
@@ -206,6 +211,16 @@ public record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
     public void publish(ConfigKey key, Version version, String expectedMd5)
             throws RefusedException {
         write(edit(new Write(key, Optional.of(version), expectedMd5)));
+    }
+
+    @Override
+    public void replace(ConfigKey key, Version version, Version current) throws RefusedException {
+        write(
+                new ConfigEdit.Replace(
+                        key,
+                        version.content(),
+                        version.metadata(),
+                        Optional.of(current.unchanged())));
     }
 
     @Override

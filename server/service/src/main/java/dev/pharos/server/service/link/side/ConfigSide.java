@@ -1,5 +1,6 @@
 package dev.pharos.server.service.link.side;
 
+import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.GrayRelease;
@@ -23,6 +24,11 @@ public interface ConfigSide {
         /** Returns the md5 of the content, or an empty string if there is no version. */
         public static String md5Of(Optional<Version> version) {
             return version.map(one -> one.content().md5()).orElse("");
+        }
+
+        /** Returns the condition that a side still has this version. */
+        public Expected unchanged() {
+            return new Expected(content.md5(), true).andMetadata(content.type(), metadata);
         }
 
         /**
@@ -123,7 +129,9 @@ public interface ConfigSide {
     /** Returns the time of the last change in seconds since 1970, or empty if it is unknown. */
     Optional<Long> modifiedSecond(ConfigKey key) throws IOException;
 
-    /** Returns true only if the side has a history, and the configuration does not occur in it. */
+    /**
+     * Returns true only if the side has a history, and no user has changed the configuration in it.
+     */
     boolean lacksHistory(ConfigKey key) throws IOException;
 
     /**
@@ -138,13 +146,14 @@ public interface ConfigSide {
     /**
      * Starts or replaces the gray release that selects clients by address.
      *
-     * @param expectedMd5 the md5 of the release's current content, or an empty string for a new
-     *     release. Only this cluster checks it.
+     * @param expected the condition for the current release. Only a Pharos checks it.
      */
-    void startGray(ConfigKey key, Gray gray, String expectedMd5) throws IOException;
+    void startGray(ConfigKey key, Gray gray, Expected expected) throws IOException;
 
-    /** Ends the gray release that selects clients by address. */
-    void stopGray(ConfigKey key) throws IOException;
+    /**
+     * Ends the gray release that selects clients by address. Only a Pharos checks the condition.
+     */
+    void stopGray(ConfigKey key, Expected expected) throws IOException;
 
     /** Returns whether {@link #grays} includes the releases that select clients by tag. */
     default boolean revealsTagGrays() throws IOException {
@@ -165,7 +174,12 @@ public interface ConfigSide {
     void publish(ConfigKey key, Version version, String expectedMd5) throws IOException;
 
     /**
-     * Removes a configuration. Only this cluster checks {@code expectedMd5}, because Nacos has no
+     * Like {@link #publish}, but a Pharos also checks that the type and the metadata are current.
+     */
+    void replace(ConfigKey key, Version version, Version current) throws IOException;
+
+    /**
+     * Removes a configuration. Only a Pharos checks {@code expectedMd5}, because Nacos has no
      * compare-and-set for removals.
      */
     void remove(ConfigKey key, String expectedMd5) throws IOException;
