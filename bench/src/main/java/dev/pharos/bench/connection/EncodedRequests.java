@@ -6,6 +6,7 @@ import dev.pharos.testkit.client.GrpcEnvelope;
 import dev.pharos.testkit.cluster.OperatorLogin;
 import java.io.ByteArrayOutputStream;
 import java.net.URLEncoder;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -66,6 +67,18 @@ public final class EncodedRequests {
         return instance("deregisterInstance", service, ip, port, version);
     }
 
+    /** Returns a request that registers an instance at each of these addresses. */
+    public static byte[] registerAll(String service, List<String> ips, int port) {
+        return GrpcEnvelope.payload(
+                "BatchInstanceRequest",
+                naming(service)
+                        + ",\"type\":\"batchRegisterInstance\",\"instances\":["
+                        + ips.stream()
+                                .map(ip -> instance(service, ip, port, 1))
+                                .collect(Collectors.joining(","))
+                        + "]}");
+    }
+
     private static byte[] instance(
             String action, String service, String ip, int port, int version) {
         return GrpcEnvelope.payload(
@@ -73,17 +86,23 @@ public final class EncodedRequests {
                 naming(service)
                         + ",\"type\":\""
                         + action
-                        + "\",\"instance\":{\"ip\":\""
-                        + ip
-                        + "\",\"port\":"
-                        + port
-                        + ",\"weight\":1.0,\"healthy\":true,\"enabled\":true,\"ephemeral\":true,"
-                        + "\"clusterName\":\"DEFAULT\",\"serviceName\":\""
-                        + service
-                        + "\",\"metadata\":{\"zone\":\"a\",\"v\":\""
-                        + version
-                        + "\"},\"instanceHeartBeatInterval\":5000,\"ipDeleteTimeout\":30000,"
-                        + "\"instanceHeartBeatTimeOut\":15000}}");
+                        + "\",\"instance\":"
+                        + instance(service, ip, port, version)
+                        + "}");
+    }
+
+    private static String instance(String service, String ip, int port, int version) {
+        return "{\"ip\":\""
+                + ip
+                + "\",\"port\":"
+                + port
+                + ",\"weight\":1.0,\"healthy\":true,\"enabled\":true,\"ephemeral\":true,"
+                + "\"clusterName\":\"DEFAULT\",\"serviceName\":\""
+                + service
+                + "\",\"metadata\":{\"zone\":\"a\",\"v\":\""
+                + version
+                + "\"},\"instanceHeartBeatInterval\":5000,\"ipDeleteTimeout\":30000,"
+                + "\"instanceHeartBeatTimeOut\":15000}";
     }
 
     public static byte[] query(String service) {
@@ -181,11 +200,17 @@ public final class EncodedRequests {
     }
 
     public static byte[] httpQuery(String service) {
+        return httpQuery(service, 0);
+    }
+
+    public static byte[] httpQuery(String service, int udpPort) {
         return http(
                 "GET",
                 "/v1/ns/instance/list?serviceName="
                         + service
-                        + "&namespaceId=public&healthyOnly=false&clusters=&udpPort=0",
+                        + "&namespaceId=public&healthyOnly=false&clusters=&udpPort="
+                        + udpPort
+                        + (udpPort == 0 ? "" : "&clientIP=127.0.0.1"),
                 "");
     }
 

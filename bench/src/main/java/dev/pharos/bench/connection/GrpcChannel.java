@@ -40,6 +40,7 @@ import java.util.function.Consumer;
  */
 final class GrpcChannel extends ByteToMessageDecoder {
     private static final int PREFIX_BYTES = 5;
+    private static final int SKIMMED_BYTES = 512;
 
     /** The window of the connection is renewed. No stream of a benchmark uses up its window. */
     private static final int WINDOW_BYTES = 1 << 30;
@@ -95,7 +96,7 @@ final class GrpcChannel extends ByteToMessageDecoder {
                                 "te",
                                 "trailers",
                                 "grpc-accept-encoding",
-                                "identity")
+                                "gzip")
                         .stream()
                         .map(AsciiString::of)
                         .toArray(AsciiString[]::new);
@@ -195,6 +196,9 @@ final class GrpcChannel extends ByteToMessageDecoder {
         private byte[] last = {};
         private int id;
 
+        /** Whether compressed messages are inflated only as far as their request id. */
+        volatile boolean isSkimming;
+
         /**
          * Creates a call.
          *
@@ -239,10 +243,23 @@ final class GrpcChannel extends ByteToMessageDecoder {
             ByteBuf in = isBuffered ? received.writeBytes(data) : data;
             while (in.readableBytes() >= PREFIX_BYTES
                     && in.readableBytes() - PREFIX_BYTES >= in.getInt(in.readerIndex() + 1)) {
-                last = ByteBufUtil.getBytes(in.readSlice(in.skipBytes(1).readInt()));
+                boolean isCompressed = in.readBoolean();
+                byte[] bytes = ByteBufUtil.getBytes(in.readSlice(in.readInt()));
+                Traffic.add(bytes.length);
+                last = isCompressed ? inflate(bytes) : bytes;
                 messages.accept(last);
             }
             received.discardReadBytes().writeBytes(data);
+        }
+
+        private byte[] inflate(byte[] bytes) {
+            if (isSkimming) {
+                byte[] start = ResponseBytes.inflate(bytes, SKIMMED_BYTES);
+                if (ResponseBytes.contains(start, "requestId")) {
+                    return start;
+                }
+            }
+            return ResponseBytes.inflate(bytes, Integer.MAX_VALUE);
         }
 
         private void end(String failure) {

@@ -92,6 +92,14 @@ public final class GrpcLoadConnection implements LoadConnection {
         return answer;
     }
 
+    /**
+     * Sets whether compressed pushes are cut short. The driver shares its cores with the server, so
+     * it inflates a long push only if it must check the content.
+     */
+    public void setSkimming(boolean isSkimming) {
+        stream.isSkimming = isSkimming;
+    }
+
     /** Returns a stage that completes when the server has ended the connection. */
     public CompletionStage<Void> ended() {
         return ended;

@@ -2,6 +2,13 @@ package dev.pharos.bench.connection;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.zip.GZIPInputStream;
+
 /** Finds text in responses without decoding them. */
 public final class ResponseBytes {
     private static final int HEAD_BYTES = 80;
@@ -59,5 +66,22 @@ public final class ResponseBytes {
     public static boolean isType(byte[] message, String type) {
         return new String(message, 0, Math.min(message.length, HEAD_BYTES), ISO_8859_1)
                 .contains(type);
+    }
+
+    /** Returns at most {@code maxBytes} of the content of a gzip stream. */
+    public static byte[] inflate(byte[] gzip, int maxBytes) {
+        try (var in = new GZIPInputStream(new ByteArrayInputStream(gzip), gzip.length)) {
+            byte[] content =
+                    new byte
+                            [Math.min(
+                                    maxBytes,
+                                    ByteBuffer.wrap(gzip)
+                                            .order(ByteOrder.LITTLE_ENDIAN)
+                                            .getInt(gzip.length - Integer.BYTES))];
+            in.readNBytes(content, 0, content.length);
+            return content;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -26,6 +26,12 @@ final class WatchedService implements PushRetries.Watched {
      */
     private static final int STORM_WINDOWS = 3;
 
+    /** The pause after a push, for each instance that it sends to a subscriber. */
+    private static final long REST_NANOS = 5_000;
+
+    /** Encoding a list costs about as much as sending it to this many subscribers. */
+    private static final int ENCODING_SENDS = 100;
+
     private final NodeRuntime runtime;
     private final PushSettings settings;
     private final Executor loop;
@@ -150,7 +156,14 @@ final class WatchedService implements PushRetries.Watched {
         scheduled = true;
         sinceNanos = publishedNanos;
         window = nextWindow(quiet);
-        runtime.after(window, loop, this::pushAll);
+        long restNanos = pushedNanos + rest(view.value()).toNanos() - changedNanos;
+        runtime.after(Duration.ofNanos(Math.max(window.toNanos(), restNanos)), loop, this::pushAll);
+    }
+
+    /** Returns the shortest time between two pushes, which grows with the cost of a push. */
+    private Duration rest(ServiceView view) {
+        long sent = (long) view.instances().size() * (subscribers.size() + ENCODING_SENDS);
+        return bounded(sent * REST_NANOS);
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.pharos.server.api.grpc;
 import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.server.api.net.ForwardedAddresses;
 import dev.pharos.server.spi.BufferBudget;
+import dev.pharos.server.spi.client.SharedTail;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.netty.buffer.ByteBuf;
@@ -35,6 +36,7 @@ final class CallStream {
     private static final AsciiString STREAM = AsciiString.of("/BiRequestStream/requestBiStream");
     private static final AsciiString GRPC = AsciiString.of("application/grpc");
     private static final AsciiString ENCODING = AsciiString.of("grpc-encoding");
+    private static final AsciiString ACCEPTED = AsciiString.of("grpc-accept-encoding");
     private static final AsciiString STATUS = AsciiString.of("grpc-status");
     private static final Http2Headers HEADERS =
             ReadOnlyHttp2Headers.serverHeaders(
@@ -42,8 +44,10 @@ final class CallStream {
                     HttpResponseStatus.OK.codeAsText(),
                     HttpHeaderNames.CONTENT_TYPE,
                     GRPC,
-                    AsciiString.of("grpc-accept-encoding"),
+                    ACCEPTED,
                     HttpHeaderValues.GZIP);
+    private static final Http2Headers GZIP_HEADERS =
+            new DefaultHttp2Headers().add(HEADERS).add(ENCODING, HttpHeaderValues.GZIP);
     private static final Http2Headers SUCCESS =
             ReadOnlyHttp2Headers.trailers(false, STATUS, AsciiString.of("0"));
 
@@ -75,6 +79,7 @@ final class CallStream {
     /** Null after the call is closed, so that an incomplete message can be freed. */
     private @Nullable MessageReader reader;
 
+    private boolean acceptsGzip;
     private boolean hasSentHeaders;
     private boolean isClosed;
     private boolean isReset;
@@ -99,6 +104,7 @@ final class CallStream {
     /** Starts the method that the headers name, or refuses the call. */
     void open(Http2Headers headers) {
         connection.addForwarded(ForwardedAddresses.of(headers::getAll));
+        acceptsGzip = AsciiString.contains(headers.get(ACCEPTED, ""), HttpHeaderValues.GZIP);
         CharSequence encoding = headers.get(ENCODING, HttpHeaderValues.IDENTITY);
         boolean isGzip = HttpHeaderValues.GZIP.contentEquals(encoding);
         reader =
@@ -126,7 +132,7 @@ final class CallStream {
                                     + Payload.printable(String.valueOf(headers.path()))));
         } else if (connection.context().ready().get()) {
             listener = new PushStream(this, connection);
-            sendHeaders();
+            sendHeaders(acceptsGzip);
         } else {
             close(Status.OK);
             connection.close(
@@ -199,6 +205,10 @@ final class CallStream {
         }
     }
 
+    boolean acceptsGzip() {
+        return acceptsGzip;
+    }
+
     boolean isPushStream() {
         return isLasting;
     }
@@ -240,14 +250,21 @@ final class CallStream {
         if (isClosed) {
             return;
         }
-        sendHeaders();
-        ByteBuf bytes = PayloadMarshaller.framed(message, transport.allocator());
-        int length = bytes.readableBytes();
+        Optional<SharedTail> tail = message.longTail().filter(_ -> acceptsGzip);
+        sendHeaders(tail.isPresent());
+        PayloadMarshaller.Frame frame =
+                tail.isPresent()
+                        ? PayloadMarshaller.compressed(message, tail.get(), transport.allocator())
+                        : PayloadMarshaller.framed(message, transport.allocator());
+        int length = frame.bytes().readableBytes();
+        byte[] kept = frame.kept();
         unsentBytes += length;
+        connection.outbound().hold(kept);
         transport
-                .writeData(id, bytes)
+                .writeData(id, frame.bytes())
                 .addListener(
                         done -> {
+                            connection.outbound().release(kept);
                             if (done.isSuccess()) {
                                 sent(length);
                             }
@@ -262,10 +279,11 @@ final class CallStream {
         }
     }
 
-    private void sendHeaders() {
+    /** With gzip, each message still says whether it is compressed. */
+    private void sendHeaders(boolean mayCompress) {
         if (!hasSentHeaders) {
             hasSentHeaders = true;
-            var _ = transport.writeHeaders(id, HEADERS, false);
+            var _ = transport.writeHeaders(id, mayCompress ? GZIP_HEADERS : HEADERS, false);
         }
     }
 

@@ -65,6 +65,7 @@ public final class GrpcConnection implements ClientConnection {
     private final IdentityHashMap<Future<?>, Boolean> timers = new IdentityHashMap<>(4);
 
     private volatile Phase phase = Phase.OPENED;
+    private volatile boolean acceptsGzip;
     private volatile Setup setup = Setup.NONE;
     private final ClientActivity activity;
     private final Pings pings = new Pings();
@@ -322,6 +323,7 @@ public final class GrpcConnection implements ClientConnection {
         }
         boolean first = phase == Phase.OPENED;
         this.setup = setup;
+        acceptsGzip = stream.acceptsGzip();
         phase = Phase.SET_UP;
         if (first) {
             activity.recordSetUp(nanoTime());
@@ -484,5 +486,10 @@ public final class GrpcConnection implements ClientConnection {
                         + " the connection behind during a reconnect; no action is needed",
                 ConnectionEnd.ORDERLY);
         var _ = channel.close();
+    }
+
+    /** Returns whether the client has announced gzip on its push stream. */
+    public boolean acceptsGzip() {
+        return acceptsGzip;
     }
 }

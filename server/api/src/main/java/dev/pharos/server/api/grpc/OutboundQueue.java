@@ -70,14 +70,8 @@ final class OutboundQueue {
     /** The size of the small responses that the client has not read yet. */
     private long smallBytes;
 
-    /** The size of the large pushes that the client has not read completely. */
-    private long pushedBytes;
-
-    /**
-     * The size of the large pushes that are still unread on the client's old streams. When a client
-     * opens a new push stream, these pushes stay in memory until the old stream ends.
-     */
-    private long leftBytes;
+    /** The size of the long messages that are not sent completely, on any stream. */
+    private long heldBytes;
 
     private boolean awaitsTurn;
     private boolean isTurn;
@@ -167,8 +161,6 @@ final class OutboundQueue {
         CallStream old = stream;
         stream = fresh;
         if (old != null && !old.equals(fresh)) {
-            leftBytes += pushedBytes;
-            pushedBytes = 0;
             old.close(
                     Status.ABORTED.withDescription(
                             "the client has replaced this stream with a new stream"));
@@ -193,10 +185,7 @@ final class OutboundQueue {
     void detach(CallStream ended) {
         if (ended.equals(stream)) {
             stream = null;
-            readPushes();
             watchBlocked();
-        } else {
-            readLeft();
         }
     }
 
@@ -211,9 +200,6 @@ final class OutboundQueue {
         pushing = true;
         try {
             CallStream to = stream;
-            if (to != null && to.isReady()) {
-                readPushes();
-            }
             while (to != null && mayWrite(to)) {
                 PushRequest next = next();
                 if (next == null) {
@@ -288,15 +274,18 @@ final class OutboundQueue {
         isTurn = false;
     }
 
-    private void readLeft() {
-        connection.context().unreadBytes().add(-leftBytes);
-        leftBytes = 0;
+    /** Counts the array of a long message until {@link #release} is called. */
+    void hold(byte[] kept) {
+        if (kept.length > 0) {
+            heldBytes += kept.length;
+            connection.context().unreadBytes().hold(kept);
+        }
     }
 
-    private void readPushes() {
-        if (pushedBytes > 0) {
-            connection.context().unreadBytes().add(-pushedBytes);
-            pushedBytes = 0;
+    void release(byte[] kept) {
+        if (kept.length > 0) {
+            heldBytes -= kept.length;
+            connection.context().unreadBytes().release(kept);
         }
     }
 
@@ -323,10 +312,6 @@ final class OutboundQueue {
         watchAcks(limits.timeouts().ack().toNanos());
         if (!push.pause().isZero()) {
             pauses.begin(push.key());
-        }
-        if (payload.jsonLength() > Payload.SMALL_BYTES) {
-            pushedBytes += payload.jsonLength();
-            connection.context().unreadBytes().add(payload.jsonLength());
         }
         to.send(payload);
     }
@@ -367,8 +352,6 @@ final class OutboundQueue {
         unacked.clear();
         pauses.clear();
         stream = null;
-        readPushes();
-        readLeft();
     }
 
     /**
@@ -420,8 +403,8 @@ final class OutboundQueue {
         unreadBytes += more;
         if (isSmall) {
             smallBytes += more;
+            connection.context().unreadBytes().add(more);
         }
-        connection.context().unreadBytes().add(more);
     }
 
     /**
@@ -429,7 +412,7 @@ final class OutboundQueue {
      * may be waiting for.
      */
     private boolean hasLargeBacklog() {
-        return unreadBytes + pushedBytes + leftBytes > LARGE_BACKLOG_BYTES;
+        return unreadBytes + heldBytes > LARGE_BACKLOG_BYTES;
     }
 
     private boolean mayWrite(CallStream to) {

@@ -3,7 +3,8 @@ package dev.pharos.server.api.grpc;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.pharos.core.memory.MemorySize;
-import io.netty.buffer.ByteBuf;
+import dev.pharos.server.spi.client.SharedTail;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * object in UTF-8.
  *
  * <p>The bytes are not copied, so they must not be changed after the payload is created. Payloads
- * for many connections can share one byte array; see {@link #withRequestId}.
+ * for many connections can share one byte array; see {@link #continuedWith}.
  */
 public final class Payload {
     /**
@@ -27,6 +28,7 @@ public final class Payload {
      */
     public static final int SMALL_BYTES = 64 << 10;
 
+    private static final int COMPRESSED_MIN_BYTES = 16 << 10;
     private static final byte[] NOTHING = new byte[0];
     private static final int SHOWN_MAX = 80;
 
@@ -41,14 +43,15 @@ public final class Payload {
     private final String type;
     private final Map<String, String> headers;
     private final String clientIp;
-    private final byte[] opening;
+
+    /** The JSON, or its beginning if the payload has a tail. */
     private final byte[] json;
 
-    /**
-     * The number of bytes to skip at the start of {@code json}. The message consists of {@code
-     * opening} and the rest of {@code json}.
-     */
-    private final int jsonFrom;
+    /** The end of the JSON, if other messages share it. */
+    private final @Nullable SharedTail tail;
+
+    /** The estimated length of JSON that is not encoded yet. */
+    private final int laterBytes;
 
     private final int errorCode;
 
@@ -64,24 +67,24 @@ public final class Payload {
      * @param headers the headers, which are not copied
      */
     public Payload(String type, Map<String, String> headers, String clientIp, byte[] json) {
-        this(type, headers, clientIp, NOTHING, json, 0, 0, null);
+        this(type, headers, clientIp, json, null, 0, 0, null);
     }
 
     private Payload(
             String type,
             Map<String, String> headers,
             String clientIp,
-            byte[] opening,
             byte[] json,
-            int jsonFrom,
+            @Nullable SharedTail tail,
+            int laterBytes,
             int errorCode,
             @Nullable Supplier<Payload> made) {
         this.type = type;
         this.headers = headers;
         this.clientIp = clientIp;
-        this.opening = opening;
+        this.tail = tail;
         this.json = json;
-        this.jsonFrom = jsonFrom;
+        this.laterBytes = laterBytes;
         this.errorCode = errorCode;
         this.made = made;
     }
@@ -103,7 +106,7 @@ public final class Payload {
 
     /**
      * Creates a response from JSON bytes that many connections share. The request id of this
-     * connection is inserted as the first field, without copying the shared bytes.
+     * connection is inserted as the first field.
      *
      * @param sharedJson a JSON object without {@code requestId}, whose first byte is the opening
      *     brace
@@ -121,19 +124,20 @@ public final class Payload {
         byte[] bytes =
                 (start + id + (sharedJson[1] == '}' ? "\"" : "\","))
                         .getBytes(StandardCharsets.UTF_8);
-        return new Payload(type, Map.of(), "", bytes, sharedJson, 1, 0, null);
+        byte[] whole = Arrays.copyOf(bytes, bytes.length + sharedJson.length - 1);
+        System.arraycopy(sharedJson, 1, whole, bytes.length, sharedJson.length - 1);
+        return of(type, whole);
     }
 
     /**
      * Returns a message that consists of this JSON without its closing brace, then {@code start},
-     * then {@code sharedEnd}. Messages to many connections can share the array {@code sharedEnd}.
+     * then {@code end}. The end is not copied.
      */
-    public Payload continuedWith(byte[] start, byte[] sharedEnd) {
-        int kept = jsonLength() - 1;
-        byte[] bytes = Arrays.copyOf(opening, kept + start.length);
-        System.arraycopy(json, jsonFrom, bytes, opening.length, kept - opening.length);
-        System.arraycopy(start, 0, bytes, kept, start.length);
-        return new Payload(type, Map.of(), "", bytes, sharedEnd, 0, 0, null);
+    public Payload continuedWith(byte[] start, SharedTail end) {
+        byte[] own = json();
+        byte[] bytes = Arrays.copyOf(own, own.length - 1 + start.length);
+        System.arraycopy(start, 0, bytes, own.length - 1, start.length);
+        return new Payload(type, Map.of(), "", bytes, end, 0, 0, null);
     }
 
     /**
@@ -143,8 +147,7 @@ public final class Payload {
      * @param aboutBytes the approximate length of the JSON
      */
     public static Payload later(String type, int aboutBytes, Supplier<Payload> made) {
-        // The negative offset makes jsonLength() return the estimate.
-        return new Payload(type, Map.of(), "", NOTHING, NOTHING, -aboutBytes, 0, made);
+        return new Payload(type, Map.of(), "", NOTHING, null, aboutBytes, 0, made);
     }
 
     /**
@@ -152,7 +155,7 @@ public final class Payload {
      * added to the JSON, so the JSON must already describe the error.
      */
     public Payload withErrorCode(int code) {
-        return new Payload(type, headers, clientIp, opening, json, jsonFrom, code, made);
+        return new Payload(type, headers, clientIp, json, tail, laterBytes, code, made);
     }
 
     /**
@@ -202,13 +205,9 @@ public final class Payload {
 
     /** Returns the JSON bytes, which must not be changed. */
     public byte[] json() {
-        if (opening.length == 0) {
-            return json;
-        }
-        byte[] whole = new byte[jsonLength()];
-        System.arraycopy(opening, 0, whole, 0, opening.length);
-        System.arraycopy(json, jsonFrom, whole, opening.length, json.length - jsonFrom);
-        return whole;
+        return tail == null
+                ? json
+                : ByteBufUtil.getBytes(Unpooled.wrappedBuffer(json, tail.bytes()));
     }
 
     /**
@@ -232,22 +231,35 @@ public final class Payload {
      * {@link #later}.
      */
     int jsonLength() {
-        return opening.length + json.length - jsonFrom;
+        return json.length + tailBytes().length + laterBytes;
     }
 
     /** Returns the memory that this payload takes. JSON that is not encoded yet takes none. */
     public long bytes() {
-        return MemorySize.of(headers) + type.length() + clientIp.length() + json.length;
+        return MemorySize.of(headers)
+                + type.length()
+                + clientIp.length()
+                + json.length
+                + tailBytes().length;
     }
 
-    ByteBuf writeJson(ByteBuf out) {
-        return out.writeBytes(opening).writeBytes(json, jsonFrom, json.length - jsonFrom);
+    /** Returns the JSON without the shared tail. */
+    byte[] ownBytes() {
+        return json;
     }
 
-    ByteBuf wrapJson() {
-        return Unpooled.wrappedBuffer(
-                Unpooled.wrappedBuffer(opening),
-                Unpooled.wrappedBuffer(json, jsonFrom, json.length - jsonFrom));
+    byte[] tailBytes() {
+        return tail == null ? NOTHING : tail.bytes();
+    }
+
+    /** Returns the shared tail if it is so long that compression pays. */
+    Optional<SharedTail> longTail() {
+        return Optional.ofNullable(tail).filter(Payload::isCompressed);
+    }
+
+    /** Returns whether a message with this tail is compressed for clients that accept gzip. */
+    public static boolean isCompressed(SharedTail tail) {
+        return tail.bytes().length >= COMPRESSED_MIN_BYTES;
     }
 
     /**

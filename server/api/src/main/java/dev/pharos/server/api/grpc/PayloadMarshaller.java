@@ -3,6 +3,7 @@ package dev.pharos.server.api.grpc;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
+import dev.pharos.server.spi.client.SharedTail;
 import io.grpc.MethodDescriptor;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -61,12 +62,20 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
     }
 
     /**
-     * Returns a payload with the prefix of a gRPC message. A large JSON is not copied, so all its
-     * receivers share the memory.
+     * A payload with the prefix of a gRPC message.
+     *
+     * @param kept the long array that stays in memory until the message is sent. All receivers of a
+     *     shared tail have the same array. It is empty if all bytes were copied.
      */
-    static ByteBuf framed(Payload payload, ByteBufAllocator allocator) {
+    @SuppressWarnings("ArrayRecordComponent") // Frames are never compared.
+    record Frame(ByteBuf bytes, byte[] kept) {}
+
+    /** Frames a payload without compression. A large JSON is not copied. */
+    static Frame framed(Payload payload, ByteBufAllocator allocator) {
         byte[] opening = opening(payload);
         int length = opening.length + payload.jsonLength();
+        byte[] own = payload.ownBytes();
+        byte[] tail = payload.tailBytes();
         ByteBuf start =
                 allocator
                         .buffer(
@@ -76,8 +85,22 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
                         .writeInt(length)
                         .writeBytes(opening);
         return payload.isLarge()
-                ? Unpooled.wrappedBuffer(start, payload.wrapJson())
-                : payload.writeJson(start);
+                ? new Frame(
+                        Unpooled.wrappedBuffer(start, Unpooled.wrappedBuffer(own, tail)),
+                        tail.length > own.length ? tail : own)
+                : new Frame(start.writeBytes(own).writeBytes(tail), NOTHING);
+    }
+
+    /** Frames a payload that ends with this tail, and compresses it. */
+    static Frame compressed(Payload payload, SharedTail tail, ByteBufAllocator allocator) {
+        SharedTail.Gzip gzip =
+                tail.gzip(
+                        ByteBufUtil.getBytes(
+                                Unpooled.wrappedBuffer(opening(payload), payload.ownBytes())));
+        ByteBuf prefix =
+                allocator.buffer(MessageReader.PREFIX_BYTES).writeByte(1).writeInt(gzip.length());
+        ByteBuf stream = Unpooled.wrappedBuffer(gzip.start(), gzip.shared(), gzip.end());
+        return new Frame(Unpooled.wrappedBuffer(prefix, stream), gzip.shared());
     }
 
     private static Payload read(CodedInputStream in) throws IOException {

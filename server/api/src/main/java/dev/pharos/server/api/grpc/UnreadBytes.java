@@ -1,6 +1,7 @@
 package dev.pharos.server.api.grpc;
 
 import dev.pharos.server.spi.BufferBudget;
+import java.util.IdentityHashMap;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,6 +26,10 @@ final class UnreadBytes {
     private static final int LONGEST_BYTES = 1 << 20;
 
     private final AtomicLong bytes = new AtomicLong();
+
+    /** The number of unsent messages that contain each long array. Guarded by itself. */
+    private final IdentityHashMap<byte[], Integer> readers = new IdentityHashMap<>();
+
     private final WaitingQueue large;
     private final WaitingQueue longest;
     private volatile LongSupplier freeHeap = () -> Long.MAX_VALUE;
@@ -59,6 +64,29 @@ final class UnreadBytes {
 
     boolean isAwaited() {
         return !large.writes().isEmpty() || !longest.writes().isEmpty();
+    }
+
+    /** Counts an array once, however many clients are reading it. */
+    void hold(byte[] array) {
+        synchronized (readers) {
+            if (readers.merge(array, 1, Integer::sum) == 1) {
+                bytes.addAndGet(array.length);
+            }
+        }
+    }
+
+    void release(byte[] array) {
+        boolean wasLast;
+        synchronized (readers) {
+            wasLast =
+                    readers.compute(
+                                    array,
+                                    (_, count) -> count == null || count == 1 ? null : count - 1)
+                            == null;
+        }
+        if (wasLast) {
+            add(-array.length);
+        }
     }
 
     void add(long more) {

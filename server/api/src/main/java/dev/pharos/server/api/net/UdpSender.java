@@ -2,6 +2,7 @@ package dev.pharos.server.api.net;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.BufferBudget;
+import dev.pharos.server.spi.client.SharedTail;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -9,9 +10,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DatagramPacket;
 import io.netty.util.NetUtil;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -23,7 +22,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.zip.GZIPOutputStream;
 
 /**
  * Sends datagrams and waits for their acknowledgements on the same socket. Thread-safe. Sending
@@ -120,8 +118,16 @@ public final class UdpSender implements AutoCloseable {
      *
      * @param id the unique packet number, which the acknowledgement repeats
      */
-    public void send(InetSocketAddress to, long id, byte[] plain, DeliveryCallback callback) {
-        byte[] bytes = plain.length < ZIPPED_FROM_BYTES ? plain : zipped(plain);
+    public void send(
+            InetSocketAddress to,
+            long id,
+            byte[] head,
+            SharedTail tail,
+            DeliveryCallback callback) {
+        byte[] bytes =
+                head.length + tail.bytes().length < ZIPPED_FROM_BYTES
+                        ? ByteBufUtil.getBytes(Unpooled.wrappedBuffer(head, tail.bytes()))
+                        : tail.gzip(head).joined();
         if (bytes.length <= DATAGRAM_MAX_BYTES) {
             onLoop(() -> begin(to, id, bytes, callback));
         }
@@ -195,16 +201,6 @@ public final class UdpSender implements AutoCloseable {
         if (channel.isWritable()) {
             var _ = channel.writeAndFlush(new DatagramPacket(Unpooled.wrappedBuffer(bytes), to));
         }
-    }
-
-    private static byte[] zipped(byte[] plain) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(plain.length / 2);
-        try (GZIPOutputStream zip = new GZIPOutputStream(bytes)) {
-            zip.write(plain);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
-        return bytes.toByteArray();
     }
 
     private final class Inbound extends SimpleChannelInboundHandler<DatagramPacket> {

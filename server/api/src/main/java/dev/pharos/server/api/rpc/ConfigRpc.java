@@ -23,6 +23,7 @@ import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.client.ClientCache;
+import dev.pharos.server.spi.client.SharedTail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -123,12 +124,14 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
         }
         RpcCall bare = call.withoutBody();
         if (length <= INLINE_LENGTH_MAX) {
-            Supplier<Payload> newest =
-                    () -> found(bare, tag, configs.selectStored(bare.caller(), key, reader));
-            return CompletableFuture.completedStage(RpcResponses.later(bare, length, newest));
+            return CompletableFuture.completedStage(
+                    RpcResponses.later(bare, length, () -> large(bare, tag, key, reader)));
         }
         return CompletableFuture.runAsync(
-                        () -> encoded(bare.caller(), key, found.orElseThrow()), encoder)
+                        () ->
+                                bare.client()
+                                        .prepare(encoded(bare.caller(), key, found.orElseThrow())),
+                        encoder)
                 .thenApply(
                         _ -> RpcResponses.later(bare, length, () -> large(bare, tag, key, reader)));
     }
@@ -145,9 +148,9 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
      * Returns the encoded query response for a large configuration. The response is cached, because
      * all listeners fetch the same content after a change.
      */
-    private byte[] encoded(Caller caller, ConfigKey key, ConfigView.SelectedVersion large) {
+    private SharedTail encoded(Caller caller, ConfigKey key, ConfigView.SelectedVersion large) {
         int length = large.content().text().length();
-        Supplier<byte[]> encode = () -> RpcResponses.success(length, json -> write(json, large));
+        Supplier<SharedTail> encode = () -> RpcResponses.fields(length, json -> write(json, large));
         Form form = new Form(large.content().md5(), large.gray().map(GrayRelease::rule));
         return configs.find(caller, key)
                 .map(view -> view.encoded(form, _ -> encode.get()))

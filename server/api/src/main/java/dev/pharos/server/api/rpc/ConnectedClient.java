@@ -28,6 +28,7 @@ import dev.pharos.server.spi.client.ClientCache;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.server.spi.client.ServiceList;
+import dev.pharos.server.spi.client.SharedTail;
 import dev.pharos.server.spi.client.Subscriber;
 import java.time.Duration;
 import java.util.HashSet;
@@ -362,7 +363,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
             return connection.offer(new ServicePush(changed, null));
         }
         var _ =
-                encoder.encode(changed.view().value().name(), changed.clusters())
+                encoder.encode(changed.view().value().name(), changed.clusters(), this)
                         .whenComplete(
                                 (list, _) -> connection.offer(new ServicePush(changed, list)));
         return !connection.isClosed();
@@ -403,6 +404,17 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
+     * Compresses the end of a message if this client will get it compressed, so that the event loop
+     * need not do that. Returns its uncompressed length.
+     */
+    int prepare(SharedTail tail) {
+        if (connection.acceptsGzip() && Payload.isCompressed(tail)) {
+            tail.compress();
+        }
+        return tail.bytes().length;
+    }
+
+    /**
      * Pushes the instance list of a service.
      *
      * <p>The list is read just before the push is sent. A list that was read earlier could
@@ -439,10 +451,11 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         @Override
         public int approximateLength() {
             return end(encoded == null ? services.instances().localView(service()) : encoded.view())
+                    .bytes()
                     .length;
         }
 
-        private byte[] end(EncodedValue<ServiceView> view) {
+        private SharedTail end(EncodedValue<ServiceView> view) {
             return ServiceJson.grpcEnd(view, changed.clusters(), false);
         }
 

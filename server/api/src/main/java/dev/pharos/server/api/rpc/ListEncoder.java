@@ -34,12 +34,13 @@ final class ListEncoder {
      * Encodes the instance list of a service. The list includes all changes that were made before
      * this call.
      */
-    CompletionStage<ServiceList> encode(ServiceName wanted, String clusters) {
+    CompletionStage<ServiceList> encode(
+            ServiceName wanted, String clusters, ConnectedClient receiver) {
         long sinceNanos = System.nanoTime();
         return CompletableFuture.supplyAsync(
                 () -> {
                     ServiceList list = read(wanted, sinceNanos);
-                    ServiceJson.grpcEnd(list.view(), clusters, false);
+                    receiver.prepare(ServiceJson.grpcEnd(list.view(), clusters, false));
                     return list;
                 },
                 thread);

@@ -20,6 +20,7 @@ import dev.pharos.server.service.naming.SubscriptionService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.client.ServiceList;
+import dev.pharos.server.spi.client.SharedTail;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -154,10 +155,10 @@ record NamingRpc(
             RpcCall call,
             ServiceName service,
             ServiceList list,
-            Function<EncodedValue<ServiceView>, byte[]> encode) {
+            Function<EncodedValue<ServiceView>, SharedTail> encode) {
         call.client().answered(list);
         boolean hasMany = RpcResponses.hasMany(list.view());
-        if (!hasMany && encode.apply(list.view()).length <= Payload.SMALL_BYTES) {
+        if (!hasMany && encode.apply(list.view()).bytes().length <= Payload.SMALL_BYTES) {
             return completedStage(RpcResponses.service(call, list, encode.apply(list.view())));
         }
         RpcCall bare = call.withoutBody();
@@ -167,7 +168,9 @@ record NamingRpc(
                     return RpcResponses.service(bare, now, encode.apply(now.view()));
                 };
         return CompletableFuture.supplyAsync(
-                () -> RpcResponses.later(bare, encode.apply(list.view()).length, newest),
+                () ->
+                        RpcResponses.later(
+                                bare, bare.client().prepare(encode.apply(list.view())), newest),
                 hasMany ? encoder : Runnable::run);
     }
 

@@ -9,6 +9,8 @@ import dev.pharos.server.api.json.naming.ServiceJson;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.client.ServiceList;
+import dev.pharos.server.spi.client.SharedTail;
+import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -41,6 +43,7 @@ final class RpcResponses {
     private static final int UNFIT = 400;
     private static final int FEW_INSTANCES = 100;
 
+    private static final byte[] COMMA = {','};
     private static final byte[] SUCCESS = success(_ -> {});
 
     private RpcResponses() {}
@@ -73,8 +76,19 @@ final class RpcResponses {
     /**
      * Returns a response with an instance list. {@code end} is from {@link ServiceJson#grpcEnd}.
      */
-    static Payload service(RpcCall call, ServiceList list, byte[] end) {
+    static Payload service(RpcCall call, ServiceList list, SharedTail end) {
         return shared(call, SUCCESS).continuedWith(ServiceJson.grpcOpening(list), end);
+    }
+
+    /** Returns a successful response with the fields that {@link #fields} has encoded. */
+    static Payload shared(RpcCall call, SharedTail fields) {
+        return shared(call, SUCCESS).continuedWith(COMMA, fields);
+    }
+
+    /** Encodes the further fields of a response for many requests. */
+    static SharedTail fields(int aboutBytes, Consumer<JsonWriter> members) {
+        byte[] object = JsonWriter.object(aboutBytes, members);
+        return new SharedTail(Arrays.copyOfRange(object, 1, object.length));
     }
 
     /**
@@ -82,16 +96,8 @@ final class RpcResponses {
      * requests.
      */
     static byte[] success(Consumer<JsonWriter> more) {
-        return success(0, more);
-    }
-
-    /**
-     * Returns the JSON of a successful response. {@code aboutBytes} is the initial size of the
-     * buffer.
-     */
-    static byte[] success(int aboutBytes, Consumer<JsonWriter> more) {
         Consumer<JsonWriter> head = json -> outcome(json, OK, 0);
-        return JsonWriter.object(aboutBytes, head.andThen(more));
+        return JsonWriter.object(head.andThen(more));
     }
 
     /**

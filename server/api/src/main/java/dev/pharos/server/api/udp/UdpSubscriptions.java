@@ -6,7 +6,6 @@ import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.naming.ServiceJson;
 import dev.pharos.server.api.net.UdpSender;
 import dev.pharos.server.service.naming.SubscriptionService;
@@ -19,7 +18,6 @@ import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.server.spi.client.ServiceList;
 import dev.pharos.server.spi.client.Subscriber;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -232,18 +230,11 @@ public final class UdpSubscriptions {
             long id = statistics.begin();
             sender.withdraw(newest.getAndSet(id));
             ServiceList list = subscriptions.list(changed.view().value().name());
-            String message =
-                    new String(ServiceJson.udp(list, changed.clusters()), StandardCharsets.UTF_8);
-            byte[] packet =
-                    JsonWriter.object(
-                            json ->
-                                    json.text("type", "dom")
-                                            .text("data", message)
-                                            .number("lastRefTime", id));
             sender.send(
                     receiver,
                     id,
-                    packet,
+                    ServiceJson.udpOpening(list, id),
+                    ServiceJson.udpEnd(list.view(), changed.clusters()),
                     new UdpSender.DeliveryCallback() {
                         @Override
                         public boolean isOvertaken() {

@@ -73,8 +73,9 @@ public final class GrpcParsers {
                                 List.of(
                                         ByteBufUtil.getBytes(
                                                 PayloadMarshaller.framed(
-                                                        setup,
-                                                        new UnpooledByteBufAllocator(false)))))
+                                                                setup,
+                                                                new UnpooledByteBufAllocator(false))
+                                                        .bytes())))
                         .refusingWith(StatusException.class),
                 Parser.of("grpc-connection", GrpcParsers::serve, List.of(conversation(setup)))
                         .allocatingUpTo(length -> (4 << 20) + 10_000 * length),
@@ -157,7 +158,7 @@ public final class GrpcParsers {
     }
 
     private static ByteBuf framed(Payload payload) {
-        return PayloadMarshaller.framed(payload, new UnpooledByteBufAllocator(false));
+        return PayloadMarshaller.framed(payload, new UnpooledByteBufAllocator(false)).bytes();
     }
 
     private static ByteBuf compressed(Payload payload) {

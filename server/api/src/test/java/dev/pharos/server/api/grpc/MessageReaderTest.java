@@ -70,6 +70,7 @@ final class MessageReaderTest {
 
     private static ByteBuf framed(String type) {
         return PayloadMarshaller.framed(
-                RpcProbe.payload(type, "{}"), new UnpooledByteBufAllocator(false));
+                        RpcProbe.payload(type, "{}"), new UnpooledByteBufAllocator(false))
+                .bytes();
     }
 }

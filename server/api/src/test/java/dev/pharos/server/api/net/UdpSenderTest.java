@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.pharos.server.spi.client.SharedTail;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -81,7 +82,7 @@ final class UdpSenderTest {
     @Test
     void acceptsAnAcknowledgementFromAnotherAddress() throws Exception {
         RecordedDelivery delivery = new RecordedDelivery();
-        sender.send(receiver(), 7, "hello".getBytes(UTF_8), delivery);
+        sender.send(receiver(), 7, new byte[0], new SharedTail("hello".getBytes(UTF_8)), delivery);
         DatagramPacket packet = new DatagramPacket(new byte[100], 100);
         client.receive(packet);
         assertThat(new String(packet.getData(), 0, packet.getLength(), UTF_8)).isEqualTo("hello");
@@ -95,7 +96,8 @@ final class UdpSenderTest {
     void sendsAnUnacknowledgedPacketTwice() throws Exception {
         RecordedDelivery delivery = new RecordedDelivery();
         try (UdpSender hasty = open(LoopClock.TIMEOUT)) {
-            hasty.send(receiver(), 8, "again".getBytes(UTF_8), delivery);
+            hasty.send(
+                    receiver(), 8, new byte[0], new SharedTail("again".getBytes(UTF_8)), delivery);
             assertThat(received()).asString(UTF_8).isEqualTo("again");
             clock.pass(LoopClock.TIMEOUT);
             assertThat(received()).asString(UTF_8).isEqualTo("again");
@@ -109,7 +111,7 @@ final class UdpSenderTest {
     @Test
     void compressesLongPackets() throws Exception {
         byte[] text = "x".repeat(5_000).getBytes(UTF_8);
-        sender.send(receiver(), 9, text, new RecordedDelivery());
+        sender.send(receiver(), 9, new byte[0], new SharedTail(text), new RecordedDelivery());
         byte[] packet = received();
         assertThat(packet).hasSizeLessThan(1_000).startsWith(0x1f, 0x8b);
         assertThat(new GZIPInputStream(new ByteArrayInputStream(packet)).readAllBytes())
@@ -121,7 +123,14 @@ final class UdpSenderTest {
         sender.close();
         loops.close();
         RecordedDelivery delivery = new RecordedDelivery();
-        assertThatCode(() -> sender.send(receiver(), 10, "late".getBytes(UTF_8), delivery))
+        assertThatCode(
+                        () ->
+                                sender.send(
+                                        receiver(),
+                                        10,
+                                        new byte[0],
+                                        new SharedTail("late".getBytes(UTF_8)),
+                                        delivery))
                 .doesNotThrowAnyException();
         assertThat(sender.budget().used()).isZero();
         assertThat(delivery.delivery).isNotDone();

@@ -14,6 +14,7 @@ import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.SlowSubscribers;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
@@ -132,6 +133,7 @@ public record NodeServices(
                     }
                 });
         InstanceService instances = new InstanceService(runtime, validator, writer, naming);
+        memory.addCheck(new SlowSubscribers(dispatcher, memory.findings())::check);
         memory.addSubscriptions(dispatcher, components.push().memory());
         return new NodeServices(
                 instances,

@@ -773,6 +773,13 @@ public enum FindingKind {
             "keep these applications running, and wait. Upgrade the Go SDK to 2.3 or later.\n"
                     + "This finding disappears when the clients listen, or when their"
                     + " time is over. A client that only reads causes it too"),
+    SUBSCRIBERS_SLOW(
+            WARNING,
+            OBSERVER,
+            "some clients ({count} in total) do not acknowledge their pushes, so they may use old instance lists or configurations.\n"
+                    + "Some of these clients have the addresses {addresses}",
+            "check whether these applications are frozen, short of CPU, or behind a slow network.\n"
+                    + "The node repeats the pushes, and this finding disappears when the clients answer or disconnect"),
     RECEIVERS_LOST(
             BROKEN,
             CLUSTER,

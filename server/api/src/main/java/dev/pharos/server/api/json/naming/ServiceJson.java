@@ -7,6 +7,7 @@ import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.client.ServiceList;
+import dev.pharos.server.spi.client.SharedTail;
 import java.util.Arrays;
 
 /**
@@ -42,11 +43,29 @@ public final class ServiceJson {
     }
 
     /**
-     * Returns the JSON for a UDP push. It is the HTTP response without {@code groupName}, as in
-     * Nacos.
+     * Returns the start of a UDP push, which differs for each client. {@link #udpEnd} returns the
+     * rest.
      */
-    public static byte[] udp(ServiceList list, String clusters) {
-        return stamped(list, new Variant(Protocol.UDP, clusters, false));
+    public static byte[] udpOpening(ServiceList list, long packet) {
+        String data = opening(list).replace("\"", "\\\"");
+        return ("{\"type\":\"dom\",\"lastRefTime\":" + packet + ",\"data\":\"" + data)
+                .getBytes(UTF_8);
+    }
+
+    /**
+     * Returns the rest of the field {@code data}. That text is the HTTP response without {@code
+     * groupName}, as in Nacos.
+     */
+    public static SharedTail udpEnd(EncodedValue<ServiceView> view, String clusters) {
+        Variant variant = new Variant(Protocol.UDP, clusters, false);
+        return view.encoded(
+                variant,
+                value -> {
+                    String service = new String(members(value, variant), UTF_8);
+                    byte[] packet = JsonWriter.object(json -> json.text("data", service));
+                    return new SharedTail(
+                            Arrays.copyOfRange(packet, "{\"data\":\"{".length(), packet.length));
+                });
     }
 
     /**
@@ -59,10 +78,9 @@ public final class ServiceJson {
 
     /**
      * Returns the JSON that follows {@link #grpcOpening} in a gRPC message: the service and its
-     * instances. The service name does not include the group. Many messages share the array, so the
-     * caller must not change it.
+     * instances. The service name does not include the group.
      */
-    public static byte[] grpcEnd(
+    public static SharedTail grpcEnd(
             EncodedValue<ServiceView> view, String clusters, boolean healthyOnly) {
         Variant variant = new Variant(Protocol.GRPC, clusters, healthyOnly);
         return view.encoded(
@@ -71,7 +89,7 @@ public final class ServiceJson {
                     byte[] service = members(value, variant);
                     byte[] end = Arrays.copyOfRange(service, 1, service.length + 1);
                     end[end.length - 1] = '}';
-                    return end;
+                    return new SharedTail(end);
                 });
     }
 

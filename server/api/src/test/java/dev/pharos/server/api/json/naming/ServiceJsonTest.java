@@ -11,6 +11,7 @@ import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.client.ServiceList;
+import dev.pharos.server.spi.client.SharedTail;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +57,7 @@ final class ServiceJsonTest {
     }
 
     private static String grpc(ServiceList list) {
-        byte[] end = ServiceJson.grpcEnd(list.view(), "", false);
+        SharedTail end = ServiceJson.grpcEnd(list.view(), "", false);
         Payload message = Payload.of("X", JsonWriter.object(json -> json.number("a", 1)));
         return new String(message.continuedWith(ServiceJson.grpcOpening(list), end).json(), UTF_8);
     }
