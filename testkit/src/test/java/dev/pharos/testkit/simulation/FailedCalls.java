@@ -6,32 +6,53 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
- * Counts the calls that consumers would fail. A consumer of each node calls each service once a
- * second, and spreads its calls evenly over the list. An empty list fails all calls.
+ * Counts the calls that consumers would fail. At each node, a consumer of each Nacos cluster calls
+ * each service once a second, and spreads its calls evenly over the list. An empty list fails all
+ * calls.
  */
 final class FailedCalls {
-    /** A dead provider may leave this many seconds later than without protection. */
-    private static final int LATER_SECONDS_MAX = 3;
+    /** The time to return of an HTTP client or a gRPC client while a node has failed. */
+    private static final Duration OF_FAILED_NODE = Duration.ofSeconds(44);
 
     private final OutageWorld world;
     private final List<ServiceName> services;
     private final Duration returnTime;
 
-    /** The failed share of each call. Calls that have not failed are left out. */
-    private final Map<Call, Double> failed = new HashMap<>();
+    /** The addresses that each call could choose from. */
+    private final Map<Call, List<String>> lists = new HashMap<>();
 
-    /** The failed calls for which the protection has no excuse, each with its list. */
-    private final Map<Call, String> unexcused = new LinkedHashMap<>();
+    private final List<Failure> failures = new ArrayList<>();
+    private long failedNodeMillis = Long.MIN_VALUE / 2;
 
-    private long excusedUntilMillis;
+    private record Call(long second, NodeId node, ServiceName service, String cluster) {
+        Call secondsAgo(long seconds) {
+            return new Call(second - seconds, node, service, cluster);
+        }
+    }
 
-    private record Call(long second, NodeId node, ServiceName service) {}
+    /**
+     * A call that fails outside the time to return that each returning provider starts.
+     *
+     * @param callable the addresses at which the call would succeed
+     */
+    private record Failure(Call call, Duration returnTime, Set<String> callable) {
+        double share(List<String> listed) {
+            return 1
+                    - (double) listed.stream().filter(callable::contains).count()
+                            / Math.max(1, listed.size());
+        }
+    }
 
     /**
      * Starts to count.
@@ -45,67 +66,62 @@ final class FailedCalls {
         count();
     }
 
-    /** Declares that a usual timeout, or the time of living clients to return, lasts this long. */
-    void excuse(Duration time) {
-        excusedUntilMillis = Math.max(excusedUntilMillis, world.time.millis() + time.toMillis());
-    }
-
     private void count() {
         world.time.after(Duration.ofSeconds(1), this::count);
-        for (SimNode node : world.serving()) {
-            services.forEach(service -> count(node, service));
+        if (world.hasFailedNode()) {
+            failedNodeMillis = world.time.millis();
         }
-    }
-
-    private void count(SimNode node, ServiceName service) {
-        List<SimProvider> living = world.living(service);
-        List<String> listed =
-                node.instances(service).stream()
-                        .filter(Instance::isCallable)
-                        .map(Instance::ip)
-                        .toList();
-        List<SimProvider> working =
-                living.stream()
-                        .filter(
-                                one ->
-                                        world.canCall(node, one)
-                                                && listed.contains(one.instance.ip()))
-                        .toList();
-        if (working.isEmpty() || working.size() < listed.size()) {
-            long now = world.time.millis();
-            Call call = new Call(now / 1_000, node.id, service);
-            failed.put(call, 1 - (double) working.size() / Math.max(1, listed.size()));
-            boolean isReturnTime =
-                    now
-                            < Math.max(
-                                    excusedUntilMillis,
-                                    world.lastArrivalMillis() + returnTime.toMillis());
-            long inContact = working.stream().filter(one -> one.isInContactWith(node)).count();
-            boolean isMostlySilent = 3 * inContact < listed.size();
-            if (listed.isEmpty() ? !living.isEmpty() : !isReturnTime && !isMostlySilent) {
-                unexcused.put(call, listed + ", working: " + working);
+        for (SimNode node : world.serving()) {
+            for (ServiceName service : services) {
+                OutageRun.CLUSTERS.forEach(cluster -> count(node, service, cluster));
             }
         }
     }
 
-    double total() {
-        return failed.values().stream().mapToDouble(Double::doubleValue).sum();
+    private void count(SimNode node, ServiceName service, String cluster) {
+        List<String> listed =
+                node.instances(service).stream()
+                        .filter(one -> one.isCallable() && one.cluster().equals(cluster))
+                        .map(Instance::ip)
+                        .toList();
+        long now = world.time.millis();
+        Call call = new Call(now / 1_000, node.id, service, cluster);
+        List<String> before = lists.get(call.secondsAgo(1));
+        lists.put(call, listed.equals(before) ? before : listed);
+        Set<String> callable =
+                world.living(service).stream()
+                        .filter(one -> world.canCall(node, one))
+                        .map(one -> one.instance.ip())
+                        .collect(Collectors.toSet());
+        boolean hadFailedNode = now - failedNodeMillis < OF_FAILED_NODE.toMillis();
+        Duration time =
+                hadFailedNode ? Collections.max(List.of(returnTime, OF_FAILED_NODE)) : returnTime;
+        boolean fails = listed.isEmpty() ? !callable.isEmpty() : !callable.containsAll(listed);
+        if (fails && now >= world.lastReturnMillis() + time.toMillis()) {
+            failures.add(new Failure(call, time, callable));
+        }
     }
 
-    /** Fails if this run, which has the protection, has failed more calls without an excuse. */
+    /**
+     * Judges the promise: a consumer never fails more calls than without the protection, except
+     * within a time to return. So each list must be as good as a list that the consumer would have
+     * had within that time.
+     */
     void assertNoWorseThan(FailedCalls unprotected) {
-        unexcused.forEach(
-                (call, list) -> {
-                    double without = 0;
-                    for (int ago = 0; ago <= LATER_SECONDS_MAX; ago++) {
-                        Call earlier = new Call(call.second() - ago, call.node(), call.service());
-                        without = Math.max(without, unprotected.failed.getOrDefault(earlier, 0.0));
-                    }
-                    if (failed.get(call) > without) {
-                        fail(
-                                "%s fails %.2f, and %.2f without protection: %s",
-                                call, failed.get(call), without, list);
-                    }
-                });
+        for (Failure one : failures) {
+            double with = one.share(lists.get(one.call()));
+            double without =
+                    LongStream.rangeClosed(0, one.returnTime().toSeconds())
+                            .mapToObj(ago -> unprotected.lists.get(one.call().secondsAgo(ago)))
+                            .filter(Objects::nonNull)
+                            .mapToDouble(one::share)
+                            .max()
+                            .orElse(0);
+            if (with > without) {
+                fail(
+                        "%s fails %.2f, and %.2f without protection: %s",
+                        one, with, without, lists.get(one.call()));
+            }
+        }
     }
 }

@@ -30,10 +30,8 @@ final class OutageRun {
     private static final List<Integer> REPLICAS = List.of(1, 2, 3, 3, 4, 6);
     private static final List<ServiceName> SERVICES =
             IntStream.range(0, REPLICAS.size()).mapToObj(EphemeralRun::service).toList();
+    static final List<String> CLUSTERS = List.of("A", "B");
     private static final Duration LONGEST_FAULT = ofSeconds(240);
-
-    /** The pause after an event, in which all clients return. */
-    private static final Duration CALM = ofSeconds(100);
 
     /** The longest times until a dead provider leaves: two seconds more than with Nacos. */
     private static final Duration AFTER_KILL = ofMillis(2_700);
@@ -71,13 +69,20 @@ final class OutageRun {
     private final boolean isProtected;
     private final boolean hasOneRoute;
     private final boolean hasPython;
+    private final boolean hasRust;
     private final boolean hasHeartbeats;
 
     /** The time to return of the slowest SDK, plus the interval of heartbeats and checks. */
     private final Duration returnTime;
 
+    /** The pause after an event, in which all clients return. */
+    private final Duration calm;
+
     private final FailedCalls calls;
     private final List<String> history = new ArrayList<>();
+
+    /** The providers that were alive at the start of the current event. */
+    private List<SimProvider> before = List.of();
 
     /** The providers that every node must list, as long as they live. */
     private List<SimProvider> expected = List.of();
@@ -85,26 +90,29 @@ final class OutageRun {
     /** The services that must keep a living provider in every list. */
     private List<ServiceName> served = List.of();
 
-    /** 28 consecutive seeds cover all combinations of routes and SDKs. */
+    /** 35 consecutive seeds cover all combinations of routes and SDKs. */
     OutageRun(long seed, boolean isProtected) {
         this.isProtected = isProtected;
         Duration max = isProtected ? StateSettings.STANDARD.unconfirmedMax() : Duration.ZERO;
-        world = new OutageWorld(seed, seed % 5 == 4 ? 1 : 3, max);
+        world = new OutageWorld(seed, seed % 6 == 4 ? 1 : 3, max);
         time = world.time;
         script = new Random(new Random(seed).nextLong());
         List<Route> routes = List.of(Route.values());
         int layout = (int) (seed % (routes.size() + 1));
         hasOneRoute = layout < routes.size();
         List<Sdk> sdks =
-                switch ((int) (seed % 4)) {
+                switch ((int) (seed % 5)) {
                     case 0 -> List.of(Sdk.JAVA_GRPC);
                     case 1 -> List.of(Sdk.JAVA_HTTP);
                     case 2 -> List.of(Sdk.JAVA_GRPC, Sdk.JAVA_HTTP);
-                    default -> List.of(Sdk.JAVA_GRPC, Sdk.PYTHON_GRPC);
+                    case 3 -> List.of(Sdk.JAVA_GRPC, Sdk.PYTHON_GRPC);
+                    default -> List.of(Sdk.JAVA_GRPC, Sdk.RUST_GRPC);
                 };
         hasPython = sdks.contains(Sdk.PYTHON_GRPC);
         hasHeartbeats = sdks.contains(Sdk.JAVA_HTTP);
-        returnTime = ofSeconds(hasPython ? 44 : hasHeartbeats ? 18 : 14);
+        hasRust = sdks.contains(Sdk.RUST_GRPC);
+        returnTime = ofSeconds(hasRust ? 79 : hasPython ? 44 : hasHeartbeats ? 18 : 14);
+        calm = ofSeconds(hasRust ? 180 : 100);
         addProviders(hasOneRoute ? List.of(routes.get(layout)) : routes, sdks);
         calls = new FailedCalls(world, SERVICES, returnTime);
     }
@@ -114,7 +122,13 @@ final class OutageRun {
         for (int s = 0; s < SERVICES.size(); s++) {
             for (int replica = 0; replica < REPLICAS.get(s); replica++) {
                 Route route = routes.get(world.providers.size() % routes.size());
-                Role role = new Role(SERVICES.get(s), any(sdks), route, replica % 2);
+                Role role =
+                        new Role(
+                                SERVICES.get(s),
+                                any(sdks),
+                                route,
+                                replica % 2,
+                                CLUSTERS.get(replica / 4));
                 if (route == Route.PROXY_ON_A_PROVIDER && isProxyMachineFree) {
                     isProxyMachineFree = false;
                     world.add(role, Route.PROXY_MACHINE);
@@ -130,7 +144,7 @@ final class OutageRun {
     }
 
     FailedCalls run(int events) {
-        time.pass(CALM);
+        time.pass(calm);
         world.onPush(this::judge);
         poll();
         List<Event> left = new ArrayList<>();
@@ -139,7 +153,7 @@ final class OutageRun {
                 left.addAll(List.of(Event.values()));
                 Collections.shuffle(left, script);
             }
-            List<SimProvider> before = world.living();
+            before = world.living();
             expected = before;
             served = SERVICES;
             Event event = left.removeLast();
@@ -147,16 +161,15 @@ final class OutageRun {
             happen(event, between(ofMillis(100), any(List.of(ofSeconds(30), LONGEST_FAULT))));
             history.add(time.millis() / 1_000 + " s: repair");
             world.repair();
-            calls.excuse(returnTime);
-            replace(before);
-            time.pass(CALM);
+            replace();
+            time.pass(calm);
             settle();
         }
         return calls;
     }
 
     /** Starts new providers until each service has its former size. */
-    private void replace(List<SimProvider> before) {
+    private void replace() {
         for (SimProvider one : before) {
             ServiceName service = one.role.service();
             if (!one.isAlive()
@@ -239,31 +252,13 @@ final class OutageRun {
                                         one.role.route() != Route.DIRECT
                                                 && one.isConnectedTo(world.node(id)))
                         .toList();
-        // A single broken connection on a working path looks like a death.
-        served =
-                SERVICES.stream()
-                        .filter(
-                                service ->
-                                        proxied.stream()
-                                                .noneMatch(
-                                                        one ->
-                                                                one.role.service().equals(service)
-                                                                        && isAloneOnPath(
-                                                                                one, proxied)))
-                        .toList();
         proxied.forEach(SimProvider::loseConnection);
         time.pass(length);
     }
 
-    private static boolean isAloneOnPath(SimProvider provider, List<SimProvider> all) {
-        return all.stream().filter(one -> one.path().equals(provider.path())).count() == 1;
-    }
-
-    /** A fault between the providers and their proxy looks like their death, so they are direct. */
     private void cutOffService(ServiceName service, Duration length) {
         mayHideProviders();
-        world.block(
-                (one, _) -> one.role.service().equals(service) && one.role.route().keepsAddress());
+        world.block((one, _) -> one.role.service().equals(service));
         time.pass(length);
     }
 
@@ -277,10 +272,6 @@ final class OutageRun {
     }
 
     private void restartBehindDeadProxy(Duration length) {
-        // A restarted node does not know which clients need the longer time to return.
-        if (hasPython) {
-            mayHideProviders();
-        }
         world.block((_, _) -> true);
         world.ids.forEach(world::kill);
         time.pass(ofSeconds(3));
@@ -319,7 +310,6 @@ final class OutageRun {
             // A provider of the other room may stay listed, but no consumer can call it.
             served = List.of();
             world.cutRooms();
-            calls.excuse(AFTER_NODE_FAILURE);
             time.pass(length);
         }
     }
@@ -329,23 +319,20 @@ final class OutageRun {
         for (SimProvider one : victims) {
             Duration usual = usualTime(one, death);
             boolean isClose = usual.equals(AFTER_KILL);
-            if ((isClose && one.role.route().keepsAddress())
-                    || hasThirdLeft(one, victims, other -> !isClose || !other.sendsHeartbeats())) {
+            if (isClose && one.role.route().keepsAddress()) {
                 expectGone(one, usual);
-            } else if (hasThirdLeft(one, victims, _ -> true)
-                    || world.living().stream().anyMatch(other -> other.path().equals(one.path()))) {
-                // Only heartbeats or other nodes show that the path works.
-                expectGone(one, isClose ? returnTime : usual);
-                calls.excuse(isClose ? returnTime : Duration.ZERO);
+            } else if (hasReplicaLeft(one, other -> !isClose || !other.sendsHeartbeats())) {
+                expectGone(one, usual);
+            } else if (hasReplicaLeft(one, _ -> true) || (isClose && hasWorkingPath(one))) {
+                expectGone(one, returnTime);
             }
         }
-        time.pass(ofSeconds(60));
+        time.pass(ofSeconds(hasRust ? 90 : 60));
     }
 
     private void kill(List<SimProvider> victims, Life death) {
         for (SimProvider one : victims) {
             one.die(death);
-            calls.excuse(usualTime(one, death));
         }
         history.add(victims.toString());
         served = served.stream().filter(service -> !world.living(service).isEmpty()).toList();
@@ -358,12 +345,14 @@ final class OutageRun {
         return death == Life.KILLED ? AFTER_KILL : AFTER_SILENCE;
     }
 
-    private boolean hasThirdLeft(
-            SimProvider dead, List<SimProvider> victims, Predicate<SimProvider> counts) {
-        ServiceName service = dead.role.service();
-        List<SimProvider> left = world.living(service);
-        long lost = victims.stream().filter(one -> one.role.service().equals(service)).count();
-        return 3 * left.stream().filter(counts).count() >= left.size() + lost;
+    private boolean hasReplicaLeft(SimProvider dead, Predicate<SimProvider> counts) {
+        return world.living(dead.role.service()).stream()
+                .filter(one -> one.role.cluster().equals(dead.role.cluster()))
+                .anyMatch(counts);
+    }
+
+    private boolean hasWorkingPath(SimProvider dead) {
+        return world.living().stream().anyMatch(other -> other.path().equals(dead.path()));
     }
 
     /** Another service gets the addresses of all replicas, and later gives them up. */
@@ -373,11 +362,17 @@ final class OutageRun {
         time.pass(ofSeconds(30));
         List<SimProvider> tenants = new ArrayList<>();
         for (SimProvider one : old) {
-            Role role = new Role(SERVICES.getLast(), one.sdk, one.role.route(), one.role.room());
+            Role role =
+                    new Role(
+                            SERVICES.getLast(),
+                            one.sdk,
+                            one.role.route(),
+                            one.role.room(),
+                            one.role.cluster());
             tenants.add(world.add(role, one.instance.ip()));
-            expectGone(one, returnTime.plusSeconds(5));
+            expectGone(one, ofSeconds(7));
         }
-        time.pass(CALM);
+        time.pass(calm);
         die(tenants, Life.KILLED);
     }
 
@@ -394,16 +389,15 @@ final class OutageRun {
         // The deaths can take the last listed providers of a service whose others are hidden.
         served = expected.isEmpty() ? List.of() : served;
         kill(victims, anyDeath());
-        calls.excuse(returnTime.plusSeconds(10));
         time.pass(ofSeconds(5));
         world.repair();
         for (SimProvider one : victims) {
-            if (hasThirdLeft(one, victims, _ -> true)) {
+            if (hasReplicaLeft(one, _ -> true)) {
                 // The living providers return, and then the dead provider has its time to return.
                 expectGone(one, returnTime.multipliedBy(2).plusSeconds(2));
             }
         }
-        time.pass(CALM);
+        time.pass(calm);
     }
 
     private void dieWithNode(NodeId id, Duration length) {
@@ -414,9 +408,8 @@ final class OutageRun {
         }
         world.powerOff(id);
         kill(victims, Life.SILENT);
-        calls.excuse(isCluster ? AFTER_NODE_FAILURE : length.plus(AFTER_NODE_FAILURE));
         for (SimProvider one : victims) {
-            if (isCluster && !hasPython && hasThirdLeft(one, victims, _ -> true)) {
+            if (isCluster && !hasPython && !hasRust && hasReplicaLeft(one, _ -> true)) {
                 expectGone(one, AFTER_NODE_FAILURE);
                 expectGone(one, AFTER_NODE_FAILURE.plus(length).plusSeconds(3));
             }
@@ -451,8 +444,17 @@ final class OutageRun {
             }
         }
         for (ServiceName service : served) {
-            if (world.living(service).stream().noneMatch(one -> isCallable(one, node))) {
-                fail("%s has no living provider at %s at %d ms", service, node.id, time.millis());
+            for (String cluster : CLUSTERS) {
+                List<SimProvider> living =
+                        world.living(service).stream()
+                                .filter(
+                                        one ->
+                                                one.role.cluster().equals(cluster)
+                                                        && before.contains(one))
+                                .toList();
+                if (!living.isEmpty() && living.stream().noneMatch(one -> isCallable(one, node))) {
+                    fail("%s are all missing at %s at %d ms", living, node.id, time.millis());
+                }
             }
         }
     }

@@ -45,7 +45,7 @@ final class OutageWorld {
     private BiPredicate<SimProvider, NodeId> blocked = (_, _) -> false;
     private Consumer<SimNode> pushListener = _ -> {};
     private boolean areRoomsCut;
-    private long lastArrivalMillis;
+    private long lastReturnMillis;
     private int starts;
     private int ports;
 
@@ -106,13 +106,18 @@ final class OutageWorld {
         pushListener = listener;
     }
 
-    /** Records that a provider has registered, for the first time or after a loss. */
-    void recordArrival() {
-        lastArrivalMillis = time.millis();
+    /** Records that a provider has registered again after a loss. */
+    void recordReturn() {
+        lastReturnMillis = time.millis();
     }
 
-    long lastArrivalMillis() {
-        return lastArrivalMillis;
+    long lastReturnMillis() {
+        return lastReturnMillis;
+    }
+
+    /** Returns whether a node is down, paused or cut off from its peers. */
+    boolean hasFailedNode() {
+        return !cutOff.isEmpty() || serving().size() < ids.size();
     }
 
     int room(NodeId node) {
@@ -136,11 +141,6 @@ final class OutageWorld {
         return !blocked.test(provider, node)
                 && !poweredOff.contains(node)
                 && !(areRoomsCut && provider.role.room() != room(node));
-    }
-
-    boolean areConnected(SimNode one, SimNode other) {
-        return one == other
-                || (!one.isPaused() && cutOff.contains(one.id) == cutOff.contains(other.id));
     }
 
     /** Returns the node that gets a new connection. The kernel of a paused node accepts it too. */

@@ -1,8 +1,8 @@
 package dev.pharos.testkit.simulation;
 
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.replication.VersionVector;
 import dev.pharos.server.fixtures.VirtualTime;

@@ -1,8 +1,8 @@
 package dev.pharos.testkit.simulation;
 
+import dev.pharos.core.contact.CloseDetails;
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.core.model.ClientId;
-import dev.pharos.core.naming.CloseDetails;
-import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.server.fixtures.VirtualTime;
 import dev.pharos.server.spi.naming.ProviderConnections;
 import java.time.Duration;
@@ -56,8 +56,7 @@ final class SimConnection {
 
     void close(ConnectionEnd end, boolean isByPeer) {
         if (isOpen()) {
-            var details =
-                    new CloseDetails(isByPeer, provider.instance.ip(), provider.sdk.returnTime);
+            var details = new CloseDetails(isByPeer, provider.instance.ip());
             node.service().disconnect(id, end, details);
         }
         isOpen = false;

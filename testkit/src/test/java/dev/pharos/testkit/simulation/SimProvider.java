@@ -1,12 +1,12 @@
 package dev.pharos.testkit.simulation;
 
-import dev.pharos.core.contact.ReturnTime;
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.naming.HeartbeatRequest;
 import dev.pharos.server.spi.Caller;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
@@ -21,18 +21,23 @@ final class SimProvider {
     private static final long READ_TIMEOUT_MILLIS = 50_000;
 
     enum Sdk {
-        JAVA_GRPC(ReturnTime.STANDARD, 3_000),
-        PYTHON_GRPC(ReturnTime.PYTHON_GRPC, 30_000),
-        JAVA_HTTP(ReturnTime.STANDARD, 0);
+        JAVA_GRPC("Nacos-Java-Client:v2.5.1", 3_000, 5_000),
+        PYTHON_GRPC("Nacos-Python-Client:v3.2.0", 30_000, 5_000),
+        RUST_GRPC("Nacos-Rust-Client:v0.5.3", 3_000, 64_000),
+        JAVA_HTTP("Nacos-Java-Client:v1.4.8", 0, 0);
 
-        final ReturnTime returnTime;
+        private final String agent;
 
         /** The client registers again on a timer with this interval. */
         private final long redoMillis;
 
-        Sdk(ReturnTime returnTime, long redoMillis) {
-            this.returnTime = returnTime;
+        /** The longest pause between two attempts to connect. */
+        private final long pauseMillis;
+
+        Sdk(String agent, long redoMillis, long pauseMillis) {
+            this.agent = agent;
             this.redoMillis = redoMillis;
+            this.pauseMillis = pauseMillis;
         }
     }
 
@@ -47,7 +52,7 @@ final class SimProvider {
     }
 
     /** The properties of a provider that its replacement inherits. */
-    record Role(ServiceName service, Sdk sdk, Route route, int room) {}
+    record Role(ServiceName service, Sdk sdk, Route route, int room, String cluster) {}
 
     final Role role;
     final Sdk sdk;
@@ -63,6 +68,7 @@ final class SimProvider {
     private long nextMillis;
     private long redoMillis = Long.MAX_VALUE;
     private long contactMillis = Long.MIN_VALUE / 2;
+    private int attempts;
     private boolean mustReconnect;
     private boolean hasRegistered;
     private SimNode awaited;
@@ -71,7 +77,7 @@ final class SimProvider {
         this.world = world;
         this.role = role;
         this.sdk = role.sdk();
-        this.instance = Instance.at(role.service(), ip, 80);
+        this.instance = new Instance(ip, 80, role.cluster(), 1, true, true, true, Map.of(), "");
         this.random = new Random(seed);
         this.nextMillis = world.time.millis() + random.nextLong(INTERVAL_MILLIS);
     }
@@ -90,20 +96,6 @@ final class SimProvider {
 
     boolean isConnectedTo(SimNode node) {
         return connection != null && connection.isOpen() && connection.node == node;
-    }
-
-    /** Returns whether the provider is registered at a node that the given node can reach. */
-    boolean isInContactWith(SimNode node) {
-        return isAlive()
-                && hasRegistered
-                && world.time.millis() - contactMillis
-                        <= INTERVAL_MILLIS + OutageWorld.TICK.toMillis()
-                && world.reaches(this, node)
-                && (sendsHeartbeats()
-                        || (redoMillis == Long.MAX_VALUE
-                                && connection != null
-                                && connection.isOpen()
-                                && world.areConnected(connection.node, node)));
     }
 
     boolean answersOn(SimConnection asked) {
@@ -154,11 +146,17 @@ final class SimProvider {
         if (node.isPresent() && awaited == null) {
             if (now - contactMillis > 2 * INTERVAL_MILLIS - OutageWorld.TICK.toMillis()) {
                 path = role.route().path(instance.ip(), random);
-                world.recordArrival();
+                recordReturn();
             }
             contactMillis = now;
             hasRegistered = true;
             sendHeartbeat(node.get());
+        }
+    }
+
+    private void recordReturn() {
+        if (hasRegistered) {
+            world.recordReturn();
         }
     }
 
@@ -172,8 +170,8 @@ final class SimProvider {
         if (isReached && connection.isOpen()) {
             if (now >= redoMillis) {
                 redoMillis = Long.MAX_VALUE;
+                recordReturn();
                 hasRegistered = true;
-                world.recordArrival();
                 var _ =
                         connection
                                 .node
@@ -191,7 +189,10 @@ final class SimProvider {
                         || (!connection.isOpen() && world.noticesClose(this, connection.node))
                         || connection.silentMillis() > CLIENT_TIMEOUT_MILLIS;
         if (mustReconnect && now >= nextMillis) {
-            nextMillis = now + random.nextLong(INTERVAL_MILLIS);
+            attempts++;
+            long longestMillis =
+                    Math.clamp(1_000L << Math.min(attempts, 6), INTERVAL_MILLIS, sdk.pauseMillis);
+            nextMillis = now + random.nextLong(longestMillis);
             world.route(this, random, false).ifPresent(node -> reconnect(node, now));
         }
     }
@@ -205,10 +206,11 @@ final class SimProvider {
         contactMillis = now;
         redoMillis = now + (hasRegistered ? random.nextLong(sdk.redoMillis) : 0);
         mustReconnect = false;
+        attempts = 0;
     }
 
     private Caller caller() {
-        return new Caller(path, SimClient.CALLER.agent(), "", "");
+        return new Caller(path, sdk.agent, "", "");
     }
 
     @Override

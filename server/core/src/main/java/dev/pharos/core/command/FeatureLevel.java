@@ -57,10 +57,6 @@ public record FeatureLevel(int number, Phrase features) {
     public static final FeatureLevel CIPHER_ASSETS =
             new FeatureLevel(6, new Phrase("skills and prompts named cipher-*"));
 
-    /** Nodes ask each other which providers are in contact. */
-    public static final FeatureLevel ROLL_CALLS =
-            new FeatureLevel(7, new Phrase("roll calls of providers"));
-
     public static final FeatureLevel HOLDS =
             new FeatureLevel(7, new Phrase("holds on configurations"));
 
@@ -68,6 +64,10 @@ public record FeatureLevel(int number, Phrase features) {
 
     public static final FeatureLevel GRAY_CONDITIONS =
             new FeatureLevel(8, new Phrase("conditions on gray releases"));
+
+    /** A replicated registration names the kind and the path of its client. */
+    public static final FeatureLevel CLIENT_INFO =
+            new FeatureLevel(8, new Phrase("details of providers"));
 
     /** The level of this release. */
     public static final FeatureLevel CURRENT = LOGOUTS;

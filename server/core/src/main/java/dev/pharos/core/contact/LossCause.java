@@ -26,8 +26,8 @@ public enum LossCause {
     /** The client's node is unreachable, and the failover grace period is over. */
     NODE_UNREACHABLE;
 
-    /** Returns whether a connection has ended at a moment that the node could observe. */
-    public boolean isClose() {
-        return this == CONNECTION_BROKE || this == RECONNECTING;
+    /** Returns whether the connection was closed, and has not only fallen silent. */
+    boolean isClose() {
+        return this == CONNECTION_BROKE || this == RECONNECTING || this == NODE_RESTARTED;
     }
 }

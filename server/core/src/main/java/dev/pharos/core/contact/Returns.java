@@ -33,7 +33,9 @@ public final class Returns {
 
     /** Forgets the returns that no longer delay any verdict. */
     public void forgetOld(long nowMillis) {
-        latestByLossSecond.values().removeIf(at -> at + ReturnTime.LONGEST.millis() < nowMillis);
+        latestByLossSecond
+                .values()
+                .removeIf(at -> at + ClientInfo.Kind.RUST.returnMillis() < nowMillis);
     }
 
     private static long second(long millis) {

@@ -11,12 +11,6 @@ import java.util.List;
 public record RollCall(List<ServiceName> services, List<String> paths) {
     public static final RollCall NONE = new RollCall(List.of(), List.of());
 
-    /**
-     * The path of an HTTP client whose node has stopped, and has taken the real path with it. All
-     * HTTP clients count as sharing this path.
-     */
-    public static final String ALL_HEARTBEATS = "*";
-
     public RollCall {
         services = List.copyOf(services);
         paths = List.copyOf(paths);

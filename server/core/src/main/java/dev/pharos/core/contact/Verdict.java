@@ -14,7 +14,7 @@ public enum Verdict {
     /** The instance leaves, because no fault explains the loss of its client. */
     DEAD,
 
-    /** The instance leaves, because enough instances of its service are in contact. */
+    /** The instance leaves, because other instances of its Nacos cluster are in contact. */
     ENOUGH_CONFIRMED,
 
     /** The instance leaves, because it has been unconfirmed for the longest allowed time. */

@@ -15,8 +15,4 @@ public record Witness(
     public Witness heardAt(long otherMillis) {
         return new Witness(client, path, sinceMillis, otherMillis, hasReturned);
     }
-
-    public boolean sendsHeartbeats() {
-        return client.isEphemeralAddress();
-    }
 }

@@ -2,6 +2,8 @@ package dev.pharos.core.naming;
 
 import static dev.pharos.core.contact.Loss.NEVER;
 
+import dev.pharos.core.contact.Absence;
+import dev.pharos.core.contact.ClientInfo;
 import dev.pharos.core.contact.Loss;
 import dev.pharos.core.contact.LossCause;
 import dev.pharos.core.memory.SharedTexts;
@@ -38,11 +40,10 @@ final class ClientContact {
     /** The address that the client connects from, or an empty text if it is unknown. */
     String path;
 
-    /** Whether providers of other hosts have used the same path during the client's absence. */
-    boolean hasProxy;
+    ClientInfo info = ClientInfo.UNKNOWN;
 
-    /** Whether other connections on the same path have broken at this node during the absence. */
-    boolean hasBrokenWithOthers;
+    /** Null until the rule has looked at a loss of this client. */
+    private @Nullable Absence absence;
 
     /** The start of the current contact, which has not been interrupted since then. */
     long sinceMillis;
@@ -53,8 +54,6 @@ final class ClientContact {
     /** Whether the connection has ended because this node asked the client to move. */
     boolean wasMoved;
 
-    CloseDetails close = CloseDetails.UNKNOWN;
-
     /** How the client has lost its connection or its node, or null if it has lost neither. */
     @Nullable Loss loss;
 
@@ -63,12 +62,6 @@ final class ClientContact {
 
     /** The client's node, if the registration came from another node. */
     NodeId home = UNKNOWN_NODE;
-
-    /**
-     * Whether the client has registered over HTTP and has never sent a heartbeat. A registration by
-     * an SDK counts as a heartbeat.
-     */
-    boolean isOneOff;
 
     /** Not null while this node keeps the instances beyond their usual timeout. */
     SilentClient.@Nullable Kept kept;
@@ -94,8 +87,18 @@ final class ClientContact {
     void resume(long atMillis) {
         sinceMillis = atMillis;
         hasReturned = true;
-        hasProxy = false;
-        hasBrokenWithOthers = false;
+        absence = null;
+    }
+
+    Absence absence() {
+        if (absence == null) {
+            absence = new Absence();
+        }
+        return absence;
+    }
+
+    boolean isScript() {
+        return info.kind() == ClientInfo.Kind.SCRIPT;
     }
 
     /** Continues the contact of an earlier connection, which has ended without a fault. */
@@ -118,7 +121,7 @@ final class ClientContact {
     /** Records that some node has had contact with the client. */
     void restartTimeout(long atMillis) {
         lastHeardMillis = Math.max(lastHeardMillis, atMillis);
-        isOneOff = false;
+        absence = null;
         kept = null;
 
         report = null;
@@ -159,7 +162,6 @@ final class ClientContact {
         if (lastContactMillis <= silent.sinceMillis() + FORWARDING_MILLIS) {
             report = silent;
             reportExpiryMillis = expiryMillis;
-            isOneOff = silent.isOneOff();
             // A new contact is known only when the reports have ended.
             sinceMillis = expiryMillis;
             hasReturned = true;
@@ -180,13 +182,6 @@ final class ClientContact {
     /** Returns whether the timeout counts from a restart, because no better time is known. */
     boolean isRestored() {
         return hasLoss(LossCause.NODE_RESTARTED) && report == null;
-    }
-
-    /**
-     * Returns whether this node has had neither a heartbeat of the client nor a report about it.
-     */
-    boolean isUnheard() {
-        return lastContactMillis == NEVER && report == null;
     }
 
     boolean hasLoss(LossCause cause) {

@@ -1,9 +1,7 @@
 package dev.pharos.core.naming;
 
-import dev.pharos.core.contact.Endpoint;
 import dev.pharos.core.contact.Loss;
 import dev.pharos.core.contact.LossCause;
-import dev.pharos.core.contact.Witness;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.naming.NamingState.Registrations.Registration;
@@ -76,11 +74,6 @@ final class ClientRegistration {
                 && (!sendsHeartbeats || instances.getFirst().healthy());
     }
 
-    /** Returns the endpoint of the first instance, which identifies the provider. */
-    Endpoint endpoint() {
-        return instances.getFirst().endpoint();
-    }
-
     /** Returns how the contact with the client was lost, or null if the client is in contact. */
     @Nullable Loss findLoss(ServiceState service, long nowMillis) {
         if (!sendsHeartbeats) {
@@ -94,18 +87,12 @@ final class ClientRegistration {
     }
 
     boolean isInContact(ServiceState service, long nowMillis) {
-        return isInService() && !contact.isOneOff && findLoss(service, nowMillis) == null;
+        return isInService() && !contact.isScript() && findLoss(service, nowMillis) == null;
     }
 
     /** Returns whether the client is reconnecting, and its time to return is still running. */
     boolean isChangingNode() {
         return isInService() && contact.hasLoss(LossCause.RECONNECTING) && contact.kept == null;
-    }
-
-    Witness toWitness(ClientId client) {
-        long heardMillis = sendsHeartbeats ? contact.lastContactMillis : Loss.NEVER;
-        return new Witness(
-                client, contact.path, contact.sinceMillis, heardMillis, contact.hasReturned);
     }
 
     /** Records a heartbeat, or a repeated registration. */
@@ -166,6 +153,6 @@ final class ClientRegistration {
     }
 
     Registration toRegistration(ClientId client) {
-        return new Registration(client, sendsHeartbeats, instances, order);
+        return new Registration(client, sendsHeartbeats, instances, order, contact.info);
     }
 }

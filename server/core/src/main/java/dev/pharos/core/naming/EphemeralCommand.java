@@ -1,5 +1,8 @@
 package dev.pharos.core.naming;
 
+import dev.pharos.core.contact.ClientInfo;
+import dev.pharos.core.contact.CloseDetails;
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
 import java.util.List;
@@ -46,28 +49,35 @@ public sealed interface EphemeralCommand {
      *
      * @param sendsHeartbeats true if the registration expires when heartbeats stop (HTTP), false if
      *     it lasts as long as the connection (gRPC)
-     * @param path the address that an HTTP request came from, or an empty text
      */
     record Register(
             ServiceName service,
             ClientId client,
             List<Instance> instances,
             boolean sendsHeartbeats,
-            String path,
+            ClientInfo info,
             long atMillis)
             implements EphemeralCommand {
         public Register {
             instances = List.copyOf(instances);
         }
 
-        /** Creates a command without a path. */
+        /** Creates a command of a script with an unknown path, or of a standard gRPC client. */
         public Register(
                 ServiceName service,
                 ClientId client,
                 List<Instance> instances,
                 boolean sendsHeartbeats,
                 long atMillis) {
-            this(service, client, instances, sendsHeartbeats, "", atMillis);
+            this(
+                    service,
+                    client,
+                    instances,
+                    sendsHeartbeats,
+                    new ClientInfo(
+                            sendsHeartbeats ? ClientInfo.Kind.SCRIPT : ClientInfo.Kind.STANDARD,
+                            ""),
+                    atMillis);
         }
 
         @Override

@@ -1,10 +1,12 @@
 package dev.pharos.core.naming;
 
 import dev.pharos.core.command.Outcome;
+import dev.pharos.core.contact.ClientInfo;
+import dev.pharos.core.contact.ClientInfo.Kind;
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.core.contact.Loss;
 import dev.pharos.core.contact.LossCause;
 import dev.pharos.core.contact.RetentionRule;
-import dev.pharos.core.contact.Returns;
 import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
@@ -42,7 +44,6 @@ public final class EphemeralServices {
     private final Set<ServiceName> changed;
     private final MemoryTotal total;
     private final RetentionRule rule;
-    private final Returns returns = new Returns();
     private final Map<ClientId, TreeSet<ServiceName>> servicesByClient = new LinkedHashMap<>();
     private final OrphanedConnections orphans = new OrphanedConnections();
     private NamingState.RegistrationListener registrationListener = (_, _, _) -> {};
@@ -132,17 +133,13 @@ public final class EphemeralServices {
         return hasUncheckedLoss;
     }
 
-    Returns returns() {
-        return returns;
-    }
-
     /** Records a return, if a new connection has registered the address of another connection. */
     private void noteReturn(ServiceState service, ClientRegistration registration, long atMillis) {
         if (registration.sendsHeartbeats) {
             return;
         }
         List<ClientRegistration> lost = orphansAt(service, registration.instances).toList();
-        lost.forEach(orphan -> returns.record(orphan.contact.firstLossMillis, atMillis));
+        lost.forEach(orphan -> rule.returns().record(orphan.contact.firstLossMillis, atMillis));
         if (!lost.isEmpty() || service.isShared(registration)) {
             registration.contact.hasReturned = true;
         }
@@ -180,6 +177,10 @@ public final class EphemeralServices {
         adopted.owned = adopted.sendsHeartbeats ? ownedClients.test(client) : status.owned();
         adopted.hidden = status.hidden() || staysHidden(known, registration, status);
         contact.home = status.home();
+        if (registration.info().kind() != Kind.UNKNOWN) {
+            contact.info = registration.info();
+            contact.path = contact.path.isEmpty() ? registration.info().path() : contact.path;
+        }
         if (known == null
                 || known.order != adopted.order
                 || (adopted.isInService() && status.loss().isEmpty())) {
@@ -455,7 +456,7 @@ public final class EphemeralServices {
         register.instances().forEach(one -> service.idleSinceMillis.remove(one.address()));
         ClientRegistration known = service.ephemeral.get(register.client());
         if (known != null && isRepeated(service, known, register)) {
-            known.confirm(service, register.path(), register.atMillis());
+            known.confirm(service, register.info().path(), register.atMillis());
             return;
         }
         ClientContact contact =
@@ -463,11 +464,16 @@ public final class EphemeralServices {
                         ? new ClientContact(register.client(), register.atMillis())
                         : known.contact;
         if (known == null) {
-            contact.confirm(register.path(), register.atMillis());
+            contact.confirm(register.info().path(), register.atMillis());
         } else {
-            known.confirm(service, register.path(), register.atMillis());
+            known.confirm(service, register.info().path(), register.atMillis());
         }
-        contact.isOneOff = known == null && register.sendsHeartbeats();
+        // The second registration of a script counts as a heartbeat.
+        boolean isHeartbeat = known != null && register.info().kind() == Kind.SCRIPT;
+        setInfo(
+                service,
+                contact,
+                isHeartbeat ? new ClientInfo(Kind.STANDARD, contact.path) : register.info());
         ClientRegistration registration =
                 new ClientRegistration(
                         register.instances(), register.sendsHeartbeats(), ++lastOrder, contact);
@@ -543,7 +549,7 @@ public final class EphemeralServices {
         if (cause.isEmpty() || registration.sendsHeartbeats) {
             withdraw(client, name, false);
         } else {
-            registration.contact.close = disconnect.details();
+            registration.contact.absence().setClose(disconnect.details());
             registration.contact.wasMoved = disconnect.end() == ConnectionEnd.MOVED;
             setLoss(
                     service(name),
@@ -558,7 +564,7 @@ public final class EphemeralServices {
         // After a failure, a Nacos 2.x client may connect twice and close its first connection.
         boolean hasJustReturned =
                 disconnect.atMillis() - contact.reconnectedMillis
-                        < disconnect.details().returnTime().millis();
+                        < contact.info.kind().returnMillis();
         return switch (disconnect.end()) {
             case ORDERLY -> Optional.of(LossCause.RECONNECTING).filter(_ -> hasJustReturned);
             case MOVED -> Optional.of(LossCause.RECONNECTING);
@@ -643,8 +649,23 @@ public final class EphemeralServices {
                     new Fault.NotFound(new Phrase("instance of"), renew.client().value()));
         }
         registration.confirm(service, renew.path(), renew.atMillis());
+        if (registration.owned && registration.contact.info.kind() != Kind.STANDARD) {
+            setInfo(
+                    service,
+                    registration.contact,
+                    new ClientInfo(Kind.STANDARD, registration.contact.path));
+            registrationListener.changed(service.name, renew.client(), false);
+        }
         setHealthy(service, renew.client(), registration, true);
         return Outcome.DONE;
+    }
+
+    /** Marks the service as changed if the kind is new, so that the registration is saved. */
+    private void setInfo(ServiceState service, ClientContact contact, ClientInfo info) {
+        if (contact.info.kind() != info.kind()) {
+            changed.add(service.name);
+        }
+        contact.info = info;
     }
 
     private static List<Instance.Address> addresses(List<Instance> instances) {

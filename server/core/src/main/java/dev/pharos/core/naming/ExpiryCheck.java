@@ -1,20 +1,27 @@
 package dev.pharos.core.naming;
 
+import dev.pharos.core.contact.Evidence;
 import dev.pharos.core.contact.Loss;
 import dev.pharos.core.contact.LossCause;
+import dev.pharos.core.contact.LostProvider;
 import dev.pharos.core.contact.RetentionRule;
 import dev.pharos.core.contact.RollCall;
 import dev.pharos.core.contact.Verdict;
+import dev.pharos.core.contact.Witness;
+import dev.pharos.core.contact.Witnesses;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.UnconfirmedInstance.Reason;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -32,8 +39,7 @@ public final class ExpiryCheck {
     private final EphemeralServices ephemeral;
     private final RetentionRule rule;
     private final boolean removesExpired;
-    private final Deadlines deadlines;
-    private final Witnesses witnesses;
+    private final Witnesses witnesses = new Witnesses();
     private Map<Place, Release> releases = new LinkedHashMap<>();
 
     /** The lost registrations that the last check has found. */
@@ -62,12 +68,15 @@ public final class ExpiryCheck {
         this.ephemeral = ephemeral;
         this.rule = rule;
         this.removesExpired = removesExpired;
-        this.deadlines = new Deadlines(rule, ephemeral.returns());
-        this.witnesses = new Witnesses(services);
     }
 
     public Witnesses witnesses() {
         return witnesses;
+    }
+
+    /** Returns this node's witnesses for a roll call. */
+    public List<Witness> answer(RollCall call, long nowMillis) {
+        return Witnesses.answer(call, new ProviderDirectory(services, nowMillis));
     }
 
     /** Returns the question whose answers the next check needs. */
@@ -81,12 +90,12 @@ public final class ExpiryCheck {
      */
     public void startListening(long nowMillis) {
         ephemeral.restartTimeouts(nowMillis);
-        deadlines.startListening(nowMillis);
+        rule.startListening(nowMillis);
     }
 
     /** Records how many nodes do not answer, although they may still be serving clients. */
     public void recordSilentNodes(int count, long nowMillis) {
-        deadlines.recordSilentNodes(count, nowMillis);
+        rule.recordSilentNodes(count, nowMillis);
     }
 
     /**
@@ -98,7 +107,7 @@ public final class ExpiryCheck {
         ClientRegistration known = service == null ? null : service.ephemeral.get(client);
         return service != null
                 && known != null
-                && deadlines.isPartitioned(nowMillis)
+                && rule.isPartitioned(nowMillis)
                 && !known.contact.isRestored()
                 && known.isInContact(service, nowMillis);
     }
@@ -212,27 +221,64 @@ public final class ExpiryCheck {
         if (rollCall.isEmpty()) {
             witnesses.clear();
         }
-        ephemeral.returns().forgetOld(nowMillis);
+        rule.returns().forgetOld(nowMillis);
     }
 
+    /** Returns the roll call for the instances that are due, but are still listed. */
     private RollCall judge(List<LostRegistration> inService, List<Hidden> hidden, long nowMillis) {
-        witnesses.index(nowMillis);
-        var surroundings = new Surroundings(services.values(), inService, nowMillis);
-        inService.forEach(surroundings::noteProxy);
-        var inquiry = new Inquiry(rule, deadlines, witnesses, surroundings, nowMillis);
-        for (LostRegistration one : inService) {
-            Verdict verdict = inquiry.judge(one);
-            isUndecided |= verdict == Verdict.UNDECIDED;
-            if (!verdict.keepsListed()) {
-                pending.add(new Change(one, verdict));
+        var directory = new ProviderDirectory(services, nowMillis);
+        List<LostProvider> providers =
+                inService.stream().map(one -> one.toProvider(directory)).toList();
+        var evidence = new Evidence(directory, providers, witnesses, rule.returns(), nowMillis);
+        Set<ServiceName> asked = new LinkedHashSet<>();
+        Set<String> paths = new LinkedHashSet<>();
+        for (int i = 0; i < inService.size(); i++) {
+            LostRegistration one = inService.get(i);
+            if (one.isJudgedHere() && awaitsEvidence(one, providers.get(i), evidence, nowMillis)) {
+                asked.add(one.service().name);
+                paths.add(one.contact().path);
             }
         }
         for (Hidden one : hidden) {
-            if (inquiry.isBack(one.service().name, one.client(), one.registration().contact)) {
+            asked.add(one.service().name);
+            long lostMillis = one.registration().contact.firstLossMillis;
+            if (witnesses
+                    .find(one.client())
+                    .filter(it -> it.heardMillis() > lostMillis)
+                    .isPresent()) {
                 ephemeral.setHidden(one.service(), one.client(), one.registration(), false);
             }
         }
-        return inquiry.rollCall();
+        paths.remove("");
+        return new RollCall(List.copyOf(asked), List.copyOf(paths));
+    }
+
+    /** Records the verdict, and returns whether the instances stay although they are due. */
+    private boolean awaitsEvidence(
+            LostRegistration one, LostProvider provider, Evidence evidence, long nowMillis) {
+        Verdict verdict = rule.judge(provider, evidence, nowMillis);
+        long dueMillis = rule.dueMillis(provider);
+        isUndecided |= verdict == Verdict.UNDECIDED;
+        if (verdict == Verdict.KEEP) {
+            one.contact().kept =
+                    new SilentClient.Kept(
+                            reason(one.loss().cause(), nowMillis), dueMillis + rule.maxMillis());
+        } else if (!verdict.keepsListed()) {
+            pending.add(new Change(one, verdict));
+        }
+        return verdict.keepsListed() && nowMillis >= dueMillis;
+    }
+
+    private Reason reason(LossCause cause, long nowMillis) {
+        if (rule.isPartitioned(nowMillis) && cause != LossCause.CONNECTION_BROKE) {
+            return Reason.NODE_UNREACHABLE;
+        }
+        return switch (cause) {
+            case NO_HEARTBEAT, CONNECTION_SILENT, CONNECTION_TIMED_OUT -> Reason.CLIENTS_SILENT;
+            case CONNECTION_BROKE, RECONNECTING -> Reason.CONNECTIONS_BROKE;
+            case NODE_RESTARTED -> Reason.NODE_RESTARTED;
+            case NODE_AWAY, NODE_UNREACHABLE -> Reason.NODE_UNREACHABLE;
+        };
     }
 
     private static boolean isStillLost(LostRegistration one, long nowMillis) {
@@ -293,7 +339,7 @@ public final class ExpiryCheck {
         return removesExpired
                 && isExpired(one, nowMillis)
                 && nowMillis >= noRemovalUntilMillis
-                && (!one.contact().isRestored() || nowMillis >= deadlines.restartGraceEndMillis());
+                && (!one.contact().isRestored() || nowMillis >= rule.restartGraceEndMillis());
     }
 
     private static boolean isExpired(LostRegistration one, long nowMillis) {

@@ -2,9 +2,11 @@ package dev.pharos.core.naming;
 
 import dev.pharos.core.contact.Loss;
 import dev.pharos.core.contact.LossCause;
-import dev.pharos.core.contact.RollCall;
+import dev.pharos.core.contact.LostProvider;
 import dev.pharos.core.model.ClientId;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A registration whose client is silent, or has lost its connection or its node. */
@@ -23,11 +25,18 @@ record LostRegistration(
         return registration.policy(service);
     }
 
-    /** Returns the path on which witnesses count, or an empty text if it is unknown. */
-    String path() {
-        return (registration.sendsHeartbeats && contact().isUnheard())
-                ? RollCall.ALL_HEARTBEATS
-                : contact().path;
+    LostProvider toProvider(ProviderDirectory directory) {
+        return new LostProvider(
+                directory.provider(service, client, registration),
+                registration.instances.stream()
+                        .map(Instance::cluster)
+                        .collect(Collectors.toCollection(TreeSet::new)),
+                contact().info.kind(),
+                loss,
+                sinceMillis(),
+                contact().overdueMillis(policy()),
+                contact().deadlineMillis(policy()),
+                contact().absence());
     }
 
     /**
@@ -78,7 +87,8 @@ record LostRegistration(
                 kept.reason(),
                 sinceMillis(),
                 kept.untilMillis(),
-                Optional.of(contact().path).filter(path -> contact().hasProxy && !path.isEmpty()));
+                Optional.of(contact().path)
+                        .filter(path -> contact().absence().hasProxy() && !path.isEmpty()));
     }
 
     SilentClient toReport() {
@@ -86,7 +96,7 @@ record LostRegistration(
                 service.name,
                 client,
                 loss.sinceMillis(),
-                contact().isOneOff,
+                contact().isScript(),
                 Optional.ofNullable(contact().kept));
     }
 

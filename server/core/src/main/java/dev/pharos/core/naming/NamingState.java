@@ -1,6 +1,7 @@
 package dev.pharos.core.naming;
 
 import dev.pharos.core.command.Outcome;
+import dev.pharos.core.contact.ClientInfo;
 import dev.pharos.core.contact.LossCause;
 import dev.pharos.core.contact.RetentionRule;
 import dev.pharos.core.memory.MemoryTotal;
@@ -95,7 +96,19 @@ public final class NamingState {
          *     is visible.
          */
         public record Registration(
-                ClientId client, boolean sendsHeartbeats, List<Instance> instances, long order) {
+                ClientId client,
+                boolean sendsHeartbeats,
+                List<Instance> instances,
+                long order,
+                ClientInfo info) {
+            public Registration(
+                    ClientId client,
+                    boolean sendsHeartbeats,
+                    List<Instance> instances,
+                    long order) {
+                this(client, sendsHeartbeats, instances, order, ClientInfo.UNKNOWN);
+            }
+
             public Registration {
                 instances = List.copyOf(instances);
             }

@@ -570,7 +570,8 @@ public final class ReplicatedNamingState {
                 registration.instances().stream()
                         .map(instance -> instance.withHealthy(healthy))
                         .toList(),
-                registration.order());
+                registration.order(),
+                registration.info());
     }
 
     private void show(ReplicatedEntry entry, boolean restored, long atMillis) {

@@ -1,12 +1,15 @@
 package dev.pharos.core.naming;
 
-import static dev.pharos.core.naming.ConnectionEnd.BROKEN;
+import static dev.pharos.core.contact.ConnectionEnd.BROKEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.contact.ClientInfo;
+import dev.pharos.core.contact.CloseDetails;
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.core.contact.LossCause;
 import dev.pharos.core.contact.RetentionRule;
-import dev.pharos.core.contact.ReturnTime;
 import dev.pharos.core.contact.Witness;
+import dev.pharos.core.contact.Witnesses;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
@@ -25,6 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rule for lost clients on one node. Each letter is the address of one provider. */
 final class ExpiryCheckTest {
@@ -46,7 +51,8 @@ final class ExpiryCheckTest {
     private final Set<ClientId> mute = new HashSet<>();
 
     private final List<Witness> ofPeer = new ArrayList<>();
-    private boolean hasOlderPeer;
+    private ClientInfo.Kind kind = ClientInfo.Kind.STANDARD;
+    private String cluster = Instance.DEFAULT_CLUSTER;
     private long now = 1_000_000;
 
     @Test
@@ -60,7 +66,7 @@ final class ExpiryCheckTest {
     @Test
     void knowsTheOwnAddressOfAHostNameFromItsClient() {
         connect(ORDERS, "10.0.0.1", "a");
-        close(BROKEN, new CloseDetails(true, "10.0.0.1", ReturnTime.STANDARD), "a");
+        close(BROKEN, new CloseDetails(true, "10.0.0.1"), "a");
 
         assertThat(callableAfter(100)).isEmpty();
     }
@@ -133,12 +139,22 @@ final class ExpiryCheckTest {
     }
 
     @Test
-    void removesAWholeServiceIfAnotherProviderOnItsPathAnswers() {
+    void removesAWholeServiceAfterItsTimeToReturnIfItsPathWorks() {
         connect(OTHER, PROXY, "x");
         connect(ORDERS, PROXY, "abc");
         kill("abc");
 
-        assertThat(callableAfter(600)).isEmpty();
+        assertThat(callableAfter(9_900)).isEqualTo("abc");
+        assertThat(callableAfter(200)).isEmpty();
+    }
+
+    @Test
+    void keepsSilentProvidersAlthoughTheirPathWorks() {
+        connect(OTHER, PROXY, "x");
+        connect(ORDERS, PROXY, "ab");
+        close(ConnectionEnd.TIMED_OUT, CloseDetails.UNKNOWN, "ab");
+
+        assertThat(callableAfter(60_000)).isEqualTo("ab");
     }
 
     /** A busy node needs many seconds to handle the closes of one proxy restart. */
@@ -165,14 +181,15 @@ final class ExpiryCheckTest {
     }
 
     @Test
-    void takesHeartbeatsForNoEvidenceThatConnectionsHaveSurvived() {
-        beat(PROXY, "xy");
-        connect(ORDERS, PROXY, "a");
-        callableAfter(20_000);
-        kill("a");
+    void countsOnlyTheProvidersOfTheSameNacosCluster() {
+        connect(ORDERS, DIRECT, "a");
+        cluster = "B";
+        connect(ORDERS, DIRECT, "bc");
+        close(ConnectionEnd.TIMED_OUT, CloseDetails.UNKNOWN, "bc");
+        assertThat(callableAfter(60_000)).isEqualTo("abc");
 
-        assertThat(callableAfter(9_900)).isEqualTo("axy");
-        assertThat(callableAfter(5_200)).isEqualTo("xy");
+        connect(ORDERS, DIRECT, "d");
+        assertThat(callableAfter(200)).isEqualTo("ad");
     }
 
     @Test
@@ -180,9 +197,32 @@ final class ExpiryCheckTest {
         connect(ORDERS, PROXY, "abc");
         kill("abc");
         callableAfter(60_000);
-        connect(ORDERS, PROXY, "x");
 
-        assertThat(callableAfter(9_900)).isEqualTo("abcx");
+        connect(OTHER, PROXY, "x");
+        assertThat(callableAfter(9_900)).isEqualTo("abc");
+        assertThat(callableAfter(200)).isEmpty();
+    }
+
+    @Test
+    void aNewProviderStartsNoWait() {
+        connect(ORDERS, PROXY, "abc");
+        kill("abc");
+        callableAfter(2_000);
+
+        connect(ORDERS, PROXY, "x");
+        assertThat(callableAfter(200)).isEqualTo("x");
+    }
+
+    @Test
+    void aNewProviderDoesNotEndTheWaitWhileOthersAreComingBack() {
+        connect(OTHER, PROXY, "y");
+        connect(ORDERS, PROXY, "ab");
+        kill("aby");
+        callableAfter(2_000);
+
+        connect(OTHER, PROXY, "y");
+        connect(ORDERS, PROXY, "x");
+        assertThat(callableAfter(9_900)).isEqualTo("abx");
         assertThat(callableAfter(200)).isEqualTo("x");
     }
 
@@ -199,15 +239,16 @@ final class ExpiryCheckTest {
         assertThat(callableAfter(200)).isEqualTo("abc");
     }
 
-    @Test
-    void waitsForTheSlowSdkOnlyIfItsConnectionHadToEnd() {
+    @ParameterizedTest
+    @CsvSource({"PYTHON, 40000", "RUST, 75000"})
+    void waitsForASlowSdkOnlyIfItsConnectionHadToEnd(ClientInfo.Kind slow, long returnMillis) {
+        kind = slow;
         connect(ORDERS, PROXY, "abc");
-        var python = new CloseDetails(true, "", ReturnTime.PYTHON_GRPC);
-        close(ConnectionEnd.MOVED, python, "a");
-        close(BROKEN, python, "b");
+        close(ConnectionEnd.MOVED, CloseDetails.UNKNOWN, "a");
+        kill("b");
 
         assertThat(callableAfter(600)).isEqualTo("ac");
-        assertThat(callableAfter(39_300)).isEqualTo("ac");
+        assertThat(callableAfter(returnMillis - 700)).isEqualTo("ac");
         assertThat(state.expiry().unconfirmed()).isEmpty();
         assertThat(callableAfter(300)).isEqualTo("c");
     }
@@ -215,21 +256,31 @@ final class ExpiryCheckTest {
     @Test
     void removesADirectClientThatHasLeftItsNodeAndHasNotReturned() {
         connect(ORDERS, DIRECT, "a");
-        close(ConnectionEnd.MOVED, new CloseDetails(true, "", ReturnTime.STANDARD), "a");
+        close(ConnectionEnd.MOVED, new CloseDetails(true, ""), "a");
 
         assertThat(callableAfter(9_900)).isEqualTo("a");
         assertThat(callableAfter(100)).isEmpty();
     }
 
     @Test
-    void keepsSilentProvidersOnlyUntilAThirdOfTheServiceIsInContact() {
-        connect(OTHER, DIRECT, "uvwxyz");
+    void removesSilentProvidersIfOneReplicaIsInContact() {
         connect(ORDERS, DIRECT, "abcd");
+        close(ConnectionEnd.TIMED_OUT, CloseDetails.UNKNOWN, "abc");
+
+        assertThat(callableAfter(200)).isEqualTo("d");
+    }
+
+    @Test
+    void theProtectThresholdRaisesTheShareThatMustBeInContact() {
+        connect(ORDERS, DIRECT, "abcd");
+        var definition =
+                new ServiceDefinition(
+                        0.4f, new TreeMap<>(), ServiceDefinition.Selector.NONE, new TreeMap<>());
+        state.apply(new PersistentCommand.UpdateService(ORDERS, definition));
         close(ConnectionEnd.TIMED_OUT, CloseDetails.UNKNOWN, "abc");
         assertThat(callableAfter(60_000)).isEqualTo("abcd");
 
         connect(ORDERS, DIRECT, "e");
-
         assertThat(callableAfter(200)).isEqualTo("de");
     }
 
@@ -247,19 +298,20 @@ final class ExpiryCheckTest {
         connect(ORDERS, DIRECT, "ab");
         close(ConnectionEnd.TIMED_OUT, CloseDetails.UNKNOWN, "ab");
         callableAfter(20_000);
-        connect(OTHER, PROXY, "a");
 
-        assertThat(callableAfter(9_900)).isEqualTo("ab");
+        connect(OTHER, PROXY, "a");
         assertThat(callableAfter(100)).isEqualTo("b");
     }
 
     @Test
-    void acceptsAWitnessOfAnotherNode() {
-        ofPeer.add(new Witness(ClientId.connection("remote"), PROXY, 0, 0, false));
-        connect(ORDERS, PROXY, "a");
-        kill("a");
+    void takesAnotherServiceOfTheSameProcessForNoSuccessor() {
+        connect(ORDERS, DIRECT, "a");
+        register(OTHER, connections.get("a"), "a");
+        close(ConnectionEnd.TIMED_OUT, CloseDetails.UNKNOWN, "a");
+        callableAfter(20_000);
 
-        assertThat(callableAfter(600)).isEmpty();
+        connect(OTHER, DIRECT, "a");
+        assertThat(callableAfter(5_000)).isEqualTo("a");
     }
 
     @Test
@@ -299,37 +351,6 @@ final class ExpiryCheckTest {
     }
 
     @Test
-    void countsTheClientsOfAnOlderNodeUnlessThatNodeReportsTheirLoss() {
-        hasOlderPeer = true;
-        adopt("x", Optional.empty());
-        connect(ORDERS, PROXY, "a");
-        kill("a");
-        assertThat(callableAfter(2_500)).isEqualTo("x");
-
-        connect(ORDERS, PROXY, "b");
-        kill("b");
-        callableAfter(1_500);
-        adopt("x", Optional.of(LossCause.CONNECTION_BROKE));
-
-        assertThat(callableAfter(20_000)).isEqualTo("bx");
-    }
-
-    @Test
-    void givesTheTimeToReturnWhenAnHttpClientOfAnOlderNodeIsBack() {
-        hasOlderPeer = true;
-        state.ephemeral().setOwned(_ -> false, now);
-        beat(PROXY, "x");
-        heartbeatPaths.clear();
-        connect(ORDERS, PROXY, "a");
-        kill("a");
-        var silent = new SilentClient(ORDERS, address("x"), now, false, Optional.empty());
-        state.ephemeral().acceptReport(silent, now + 30_000);
-
-        assertThat(callableAfter(39_000)).isEqualTo("ax");
-        assertThat(callableAfter(3_200)).isEqualTo("x");
-    }
-
-    @Test
     void keepsAnInstanceUnconfirmedWhileItsNodeRestarts() {
         adopt("x", Optional.of(LossCause.CONNECTION_BROKE));
         var kept = new SilentClient.Kept(UnconfirmedInstance.Reason.CLIENTS_SILENT, now + MAX);
@@ -357,16 +378,19 @@ final class ExpiryCheckTest {
         assertThat(callableAfter(100)).isEqualTo("b");
     }
 
-    @Test
-    void waitsAThirdLongerThanTheGracePeriodForTheClientsOfAnUnreachableNode() {
+    @ParameterizedTest
+    @CsvSource({"STANDARD, 0", "PYTHON, 10000", "RUST, 45000"})
+    void extendsTheGracePeriodOfAnUnreachableNodeForASlowSdk(
+            ClientInfo.Kind sdk, long extraMillis) {
         connect(ORDERS, PROXY, "ab");
+        kind = sdk;
         adopt("x", Optional.of(LossCause.NODE_AWAY));
-        callableAfter(GRACE);
-        adopt("x", Optional.of(LossCause.NODE_UNREACHABLE));
+        assertThat(callableAfter(GRACE)).isEqualTo("abx");
 
-        assertThat(callableAfter(9_900)).isEqualTo("abx");
+        adopt("x", Optional.of(LossCause.NODE_UNREACHABLE));
+        assertThat(callableAfter(extraMillis - 100)).isEqualTo("abx");
         assertThat(state.expiry().unconfirmed()).isEmpty();
-        assertThat(callableAfter(200)).isEqualTo("ab");
+        assertThat(callableAfter(400)).isEqualTo("ab");
     }
 
     @Test
@@ -454,33 +478,21 @@ final class ExpiryCheckTest {
     }
 
     @Test
-    void takesAllHttpClientsForOnePathAfterARestart() {
+    void aRestartChangesNoVerdictAboutHttpClients() {
+        register(ORDERS, address("s"), "s");
+        beat("127.0.0.1", "l");
+        cluster = "B";
+        beat(PROXY, "p");
+        heartbeatPaths.clear();
+        List<Registration> saved = state.registrations().services().getFirst().registrations();
+
+        state = new NamingState(10 * MAX, true, new RetentionRule(MAX, GRACE));
         var restored =
                 new NamingState.RegistrationStatus(
                         Optional.of(LossCause.NODE_RESTARTED), false, true, PEER);
-        for (String ip : List.of("a", "b", "c", "d")) {
-            var saved =
-                    new Registration(address(ip), true, List.of(Instance.at(ORDERS, ip, 80)), 1);
-            state.ephemeral().adoptRemote(ORDERS, saved, restored, now);
-        }
-        assertThat(callableAfter(60_000)).isEqualTo("abcd");
+        saved.forEach(one -> state.ephemeral().adoptRemote(ORDERS, one, restored, now));
 
-        beat(DIRECT, "a");
-
-        assertThat(callableAfter(9_900)).isEqualTo("abcd");
-        assertThat(callableAfter(5_200)).isEqualTo("a");
-    }
-
-    @Test
-    void dropsAnHttpClientOfAStoppedOwnerWhileOtherHeartbeatsArrive() {
-        var adopted = new NamingState.RegistrationStatus(Optional.empty(), false, false, PEER);
-        var script = new Registration(address("x"), true, List.of(Instance.at(OTHER, "x", 80)), 1);
-        state.ephemeral().adoptRemote(OTHER, script, adopted, now);
-        beat(DIRECT, "ab");
-
-        callableAfter(31_000);
-
-        assertThat(state.ephemeral().findRegistration(OTHER, address("x"))).isEmpty();
+        assertThat(callableAfter(60_000)).isEqualTo("p");
     }
 
     @Test
@@ -543,7 +555,13 @@ final class ExpiryCheckTest {
     /** Adds or updates a provider that is connected to another node, through the proxy. */
     private void adopt(String ip, Optional<LossCause> loss) {
         ClientId client = connections.computeIfAbsent(ip, _ -> newConnection(PROXY, ip));
-        var registration = new Registration(client, false, List.of(Instance.at(ORDERS, ip, 80)), 1);
+        var registration =
+                new Registration(
+                        client,
+                        false,
+                        List.of(Instance.at(ORDERS, ip, 80)),
+                        1,
+                        new ClientInfo(kind, ""));
         var status = new NamingState.RegistrationStatus(loss, false, false, PEER);
         state.ephemeral().adoptRemote(ORDERS, registration, status, now);
     }
@@ -561,13 +579,16 @@ final class ExpiryCheckTest {
     }
 
     private void register(ServiceName service, ClientId client, String ip) {
-        List<Instance> instances = List.of(Instance.at(service, ip, 80));
-        state.apply(new Register(service, client, instances, client.isEphemeralAddress(), now));
+        List<Instance> instances =
+                List.of(new Instance(ip, 80, cluster, 1, true, true, true, Map.of(), ip));
+        boolean isHttp = client.isEphemeralAddress();
+        var info = new ClientInfo(isHttp ? ClientInfo.Kind.SCRIPT : kind, "");
+        state.apply(new Register(service, client, instances, isHttp, info, now));
     }
 
     /** Closes connections from the other end. The node cannot see whether a proxy has done that. */
     private void kill(String providers) {
-        close(BROKEN, new CloseDetails(true, "", ReturnTime.STANDARD), providers);
+        close(BROKEN, new CloseDetails(true, ""), providers);
     }
 
     private void close(ConnectionEnd end, CloseDetails details, String providers) {
@@ -596,11 +617,10 @@ final class ExpiryCheckTest {
     private void answerRollCall() {
         Witnesses witnesses = state.expiry().witnesses();
         witnesses.acceptOwn(
-                witnesses.answer(state.expiry().rollCall(), now).stream()
+                state.expiry().answer(state.expiry().rollCall(), now).stream()
                         .filter(one -> !mute.contains(one.client()))
-                        .map(one -> one.sendsHeartbeats() ? one : one.heardAt(now))
+                        .map(one -> one.client().isEphemeralAddress() ? one : one.heardAt(now))
                         .toList());
-        witnesses.setHasOlderPeer(hasOlderPeer);
         witnesses.accept(PEER, ofPeer.stream().map(one -> one.heardAt(now)).toList());
     }
 }

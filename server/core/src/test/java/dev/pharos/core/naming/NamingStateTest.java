@@ -48,6 +48,7 @@ final class NamingStateTest {
     @Test
     void ignoresARepeatedRegistration() {
         register(ONE, 0);
+        register(ONE, 0); // The client is no longer a script.
         state.drainChanged();
         register(ONE.withWeight(ONE.weight()), 1);
         assertThat(state.drainChanged()).isEmpty();

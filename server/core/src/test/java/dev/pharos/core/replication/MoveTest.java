@@ -3,9 +3,9 @@ package dev.pharos.core.replication;
 import static dev.pharos.core.replication.ReplicatedNamingStateTest.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Disconnect;

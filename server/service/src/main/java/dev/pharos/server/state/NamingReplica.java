@@ -329,11 +329,6 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
         var _ = queue.postVoid(() -> state.expiry().witnesses().accept(peer, witnesses));
     }
 
-    @Override
-    public void setHasOlderPeer(boolean isOlder) {
-        var _ = queue.postVoid(() -> state.expiry().witnesses().setHasOlderPeer(isOlder));
-    }
-
     void observe(ProviderConnections open) {
         connections = Optional.of(open);
     }
@@ -351,7 +346,7 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
             return List.of();
         }
         long nowMillis = runtime.steadyMillis();
-        List<Witness> all = state.expiry().witnesses().answer(call, nowMillis);
+        List<Witness> all = state.expiry().answer(call, nowMillis);
         Set<ClientId> clients = all.stream().map(Witness::client).collect(Collectors.toSet());
         Map<ClientId, Duration> ages = connections.map(open -> open.ping(clients)).orElse(Map.of());
         return all.stream()

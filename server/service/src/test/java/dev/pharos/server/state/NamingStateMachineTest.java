@@ -220,6 +220,9 @@ final class NamingStateMachineTest {
         register(ORDERS, "10.0.0.1");
         runtime.setClock(Duration.ofHours(1));
         register(ORDERS, "10.0.0.2");
+        // A second registration counts as a heartbeat, so these clients are protected.
+        register(ORDERS, "10.0.0.1");
+        register(ORDERS, "10.0.0.2");
         ServiceView seen = stateMachine.find(ORDERS).orElseThrow().value();
         EphemeralSnapshot ephemeralSnapshot =
                 stateMachine.replica().ephemeralSnapshot().toCompletableFuture().join();
@@ -309,7 +312,9 @@ final class NamingStateMachineTest {
         stateMachine.replica().onChange(_ -> notifications[0]++);
         register(ORDERS, "10.0.0.1");
         register(ORDERS, "10.0.0.1");
-        assertThat(notifications[0]).isEqualTo(1);
+        assertThat(notifications[0]).as("the client is no longer a script").isEqualTo(2);
+        register(ORDERS, "10.0.0.1");
+        assertThat(notifications[0]).isEqualTo(2);
     }
 
     private void create(ServiceName name) {

@@ -1,6 +1,6 @@
 package dev.pharos.server.api.grpc;
 
-import dev.pharos.core.naming.ConnectionEnd;
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.server.api.net.ForwardedAddresses;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.spi.client.SharedTail;

@@ -1,6 +1,6 @@
 package dev.pharos.server.api.grpc;
 
-import dev.pharos.core.naming.ConnectionEnd;
+import dev.pharos.core.contact.ConnectionEnd;
 import java.time.Duration;
 import java.util.OptionalLong;
 

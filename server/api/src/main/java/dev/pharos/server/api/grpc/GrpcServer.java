@@ -1,8 +1,8 @@
 package dev.pharos.server.api.grpc;
 
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.api.net.LargeWrites;
 import dev.pharos.server.api.net.TcpListener;

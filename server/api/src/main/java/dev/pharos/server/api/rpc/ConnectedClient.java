@@ -2,15 +2,14 @@ package dev.pharos.server.api.rpc;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigView;
-import dev.pharos.core.contact.ReturnTime;
+import dev.pharos.core.contact.CloseDetails;
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.CloseDetails;
-import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.api.grpc.GrpcConnection;
 import dev.pharos.server.api.grpc.Payload;
@@ -195,10 +194,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     CloseDetails closeDetails() {
-        return new CloseDetails(
-                connection.isClosedByPeer(),
-                connection.setup().clientIp(),
-                connection.setup().isPythonSdk() ? ReturnTime.PYTHON_GRPC : ReturnTime.STANDARD);
+        return new CloseDetails(connection.isClosedByPeer(), connection.setup().clientIp());
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.pharos.server.api.rpc;
 
-import dev.pharos.core.naming.ConnectionEnd;
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.server.api.grpc.GrpcConnection;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.RequestRefusedException;

@@ -1,11 +1,11 @@
 package dev.pharos.server.api.rpc;
 
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.server.api.grpc.GrpcConnection;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.PayloadHandler;

@@ -2,7 +2,7 @@ package dev.pharos.server.api.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.naming.ConnectionEnd;
+import dev.pharos.core.contact.ConnectionEnd;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package dev.pharos.server.api.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.core.naming.ConnectionEnd;
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.server.spi.NodeAddress;
 import io.grpc.Status;
 import java.nio.charset.StandardCharsets;

@@ -126,7 +126,7 @@ public final class EphemeralReplication implements AutoCloseable {
         this.liveNodes = LiveNodes.alone(self);
         this.living = new RendezvousHash(liveNodes.living());
         this.transfer = new StateTransfer(network, state, receiving);
-        this.broadcaster = new WriteBroadcaster(network, state::refMillis, loop);
+        this.broadcaster = new WriteBroadcaster(network, state::refMillis, levels, loop);
         this.heartbeats =
                 new ForwardedHeartbeats(runtime, network, loop, key -> living.of(key.client()));
         this.rollCalls = new RollCalls(runtime, dependencies, loop);
@@ -483,8 +483,12 @@ public final class EphemeralReplication implements AutoCloseable {
             case REPORT -> answerReport(from, ReplicationMessages.REPORT.read(in));
             case STATE_PIECE ->
                     transfer.serve(from, ReplicationMessages.PIECE_REQUEST.read(in))
-                            .thenApply(ReplicationMessages.PIECE::encode);
-            case COMMAND -> answerCommand(ReplicationMessages.command(in, runtime.steadyMillis()));
+                            .thenApply(
+                                    piece ->
+                                            ReplicationMessages.PIECE.encode(
+                                                    piece.forLevel(levels.applyAsInt(from))));
+            case COMMAND ->
+                    answerCommand(from, ReplicationMessages.command(in, runtime.steadyMillis()));
         };
     }
 
@@ -493,9 +497,10 @@ public final class EphemeralReplication implements AutoCloseable {
      * applies the command itself. A starting node may not know of an earlier deregistration, which
      * would then win over the new registration.
      */
-    private CompletionStage<byte[]> answerCommand(EphemeralCommand command) {
+    private CompletionStage<byte[]> answerCommand(NodeId from, EphemeralCommand command) {
         return filled.isDone()
-                ? state.applyForwarded(command).thenApply(EphemeralReplication::performed)
+                ? state.applyForwarded(command)
+                        .thenApply(applied -> performed(applied, levels.applyAsInt(from)))
                 : CompletableFuture.completedStage(
                         ReplicationMessages.APPLIED.encode(Optional.empty()));
     }
@@ -537,9 +542,12 @@ public final class EphemeralReplication implements AutoCloseable {
      * empty if the command was refused. The sender then runs the command locally, to get the error
      * message for its client.
      */
-    private static byte[] performed(AppliedCommand appliedCommand) {
+    private static byte[] performed(AppliedCommand appliedCommand, int level) {
         Optional<List<Delta>> writes =
-                Optional.of(appliedCommand.writes())
+                Optional.of(
+                                appliedCommand.writes().stream()
+                                        .map(one -> ReplicationFields.forLevel(one, level))
+                                        .toList())
                         .filter(_ -> appliedCommand.outcome().equals(Outcome.DONE));
         return ReplicationMessages.APPLIED.encode(writes);
     }

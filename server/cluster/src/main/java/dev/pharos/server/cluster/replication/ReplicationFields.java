@@ -1,9 +1,12 @@
 package dev.pharos.server.cluster.replication;
 
+import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.contact.ClientInfo;
 import dev.pharos.core.memory.SharedTexts;
 import dev.pharos.core.memory.SharedValues;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.NamingState.Registrations.Registration;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.Digest;
@@ -29,6 +32,12 @@ import java.util.List;
 final class ReplicationFields {
     private static final int PUT = 1;
     private static final int REMOVAL = 2;
+
+    /** The flags of an entry. Only nodes with {@link FeatureLevel#CLIENT_INFO} read the second. */
+    private static final int GONE = 1;
+
+    private static final int HAS_INFO = 2;
+    private static final SharedValues<ClientInfo> INFOS = new SharedValues<>();
 
     /**
      * Deduplicates {@link NodeIncarnation} objects to save memory. Each registration refers to
@@ -90,7 +99,12 @@ final class ReplicationFields {
         out.each(registration.instances(), NamingFields::instance);
         out.int64(registration.order());
         incarnation(out, entry.value().home());
-        out.flag(entry.value().gone());
+        boolean hasInfo = !registration.info().equals(ClientInfo.UNKNOWN);
+        out.int8((entry.value().gone() ? GONE : 0) | (hasInfo ? HAS_INFO : 0));
+        if (hasInfo) {
+            out.text(registration.info().kind().name());
+            out.text(registration.info().path());
+        }
     }
 
     static ReplicatedEntry entry(ByteReader in) {
@@ -98,15 +112,47 @@ final class ReplicationFields {
         WriteId birth = writeId(in);
         WriteId id = writeId(in);
         long count = in.int64();
-        Registration registration =
-                new Registration(
-                        key.client(), in.flag(), in.each(NamingFields::instance), in.int64());
+        boolean sendsHeartbeats = in.flag();
+        List<Instance> instances = in.each(NamingFields::instance);
+        long order = in.int64();
+        NodeIncarnation home = incarnation(in);
+        int flags = in.int8();
+        if (flags > (GONE | HAS_INFO)) {
+            throw in.broken("a registration with the unknown flags " + flags);
+        }
+        ClientInfo info =
+                (flags & HAS_INFO) == 0
+                        ? ClientInfo.UNKNOWN
+                        : INFOS.share(
+                                new ClientInfo(
+                                        in.constant(ClientInfo.Kind.class),
+                                        SharedTexts.share(in.text())));
+        var registration = new Registration(key.client(), sendsHeartbeats, instances, order, info);
         return new ReplicatedEntry(
                 key,
                 birth,
                 id,
                 count,
-                new ReplicatedEntry.Value(registration, incarnation(in), in.flag()));
+                new ReplicatedEntry.Value(registration, home, (flags & GONE) != 0));
+    }
+
+    /** Returns the form of an entry that a node with this feature level can read. */
+    static ReplicatedEntry forLevel(ReplicatedEntry entry, int level) {
+        if (level >= FeatureLevel.CLIENT_INFO.number()) {
+            return entry;
+        }
+        Registration full = entry.value().registration();
+        var plain =
+                new Registration(
+                        full.client(), full.sendsHeartbeats(), full.instances(), full.order());
+        var value = new ReplicatedEntry.Value(plain, entry.value().home(), entry.value().gone());
+        return new ReplicatedEntry(entry.key(), entry.birth(), entry.id(), entry.count(), value);
+    }
+
+    static Delta forLevel(Delta write, int level) {
+        return write instanceof Delta.Put(var entry)
+                ? new Delta.Put(forLevel(entry, level))
+                : write;
     }
 
     private static void stamp(ByteWriter out, LamportTimestamp timestamp) {

@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.replication;
 
+import dev.pharos.core.contact.ClientInfo;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
@@ -136,7 +137,17 @@ final class ReplicationMessages {
             VersionVector versions,
             List<ReplicatedEntry> entries,
             List<WriteId> known,
-            long order) {}
+            long order) {
+        Piece forLevel(int level) {
+            return new Piece(
+                    copy,
+                    next,
+                    versions,
+                    entries.stream().map(one -> ReplicationFields.forLevel(one, level)).toList(),
+                    known,
+                    order);
+        }
+    }
 
     private ReplicationMessages() {}
 
@@ -156,7 +167,8 @@ final class ReplicationMessages {
         out.text(register.client().value());
         out.each(register.instances(), NamingFields::instance);
         out.flag(register.sendsHeartbeats());
-        out.text(register.path()); // Nodes below feature level 7 ignore it, and do not send it.
+        out.text(register.info().path());
+        out.text(register.info().kind().name()); // Nodes below feature level 8 ignore it.
     }
 
     static void deregister(ByteWriter out, Deregister deregister) {
@@ -197,7 +209,7 @@ final class ReplicationMessages {
                             new ClientId(in.text()),
                             in.each(NamingFields::instance),
                             in.flag(),
-                            in.hasMore() ? in.text() : "",
+                            info(in),
                             atMillis);
             case DEREGISTER ->
                     new Deregister(
@@ -207,6 +219,13 @@ final class ReplicationMessages {
                             atMillis);
             default -> throw in.broken("a command of the unknown kind " + kind);
         };
+    }
+
+    /** A node below feature level 8 sends a heartbeat after the registration of an SDK. */
+    private static ClientInfo info(ByteReader in) {
+        String path = in.text();
+        return new ClientInfo(
+                in.hasMore() ? in.constant(ClientInfo.Kind.class) : ClientInfo.Kind.SCRIPT, path);
     }
 
     private static Report report(Fields<Report> io) {

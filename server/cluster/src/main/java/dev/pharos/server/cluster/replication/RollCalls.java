@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.replication;
 
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.contact.RetentionRule;
 import dev.pharos.core.contact.RollCall;
 import dev.pharos.core.contact.Witness;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.ToIntFunction;
 
 /**
  * Sends this node's {@link RollCall}s to its peers, and answers their roll calls. Nobody waits for
@@ -48,7 +46,6 @@ final class RollCalls {
     private final NodeRuntime runtime;
     private final EphemeralReplica state;
     private final PeerNetwork network;
-    private final ToIntFunction<NodeId> levels;
     private final Executor loop;
 
     /** The peers that have not answered the last roll call yet. Only the loop uses this set. */
@@ -58,23 +55,17 @@ final class RollCalls {
         this.runtime = runtime;
         this.state = parts.state();
         this.network = parts.network();
-        this.levels = parts.levels();
         this.loop = loop;
     }
 
     /** Asks the reachable peers. Call this on the loop. */
     void ask(Collection<NodeId> peers, RollCall call) {
         byte[] message = Kind.ROLL_CALL.message(CALL, call);
-        boolean hasOlderPeer = false;
         for (NodeId peer : peers.stream().filter(network::reaches).toList()) {
-            int level = levels.applyAsInt(peer);
-            if (level < FeatureLevel.ROLL_CALLS.number()) {
-                hasOlderPeer |= level > 0;
-            } else if (asked.add(peer)) {
+            if (asked.add(peer)) {
                 ask(peer, message);
             }
         }
-        state.setHasOlderPeer(hasOlderPeer);
     }
 
     private void ask(NodeId peer, byte[] message) {

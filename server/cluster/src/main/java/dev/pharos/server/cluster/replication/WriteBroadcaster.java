@@ -14,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 
 /**
  * Sends this node's writes to all reachable peers. A write is a change of ephemeral instances.
@@ -33,6 +34,7 @@ final class WriteBroadcaster {
 
     private final PeerNetwork network;
     private final LongSupplier refMillis;
+    private final ToIntFunction<NodeId> levels;
     private final Executor loop;
     private final Queue<List<Delta>> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
@@ -43,7 +45,12 @@ final class WriteBroadcaster {
      * Creates the broadcaster. {@code refMillis} returns this node's timestamp for instance lists
      * (Nacos' {@code lastRefTime}).
      */
-    WriteBroadcaster(PeerNetwork network, LongSupplier refMillis, Executor loop) {
+    WriteBroadcaster(
+            PeerNetwork network,
+            LongSupplier refMillis,
+            ToIntFunction<NodeId> levels,
+            Executor loop) {
+        this.levels = levels;
         this.network = network;
         this.refMillis = refMillis;
         this.loop = loop;
@@ -68,27 +75,29 @@ final class WriteBroadcaster {
 
     private void send() {
         planned.set(false);
+        List<NodeId> receivers = peers;
+        int level = receivers.stream().mapToInt(levels).min().orElse(0);
         int writes = 0;
         ByteWriter encoded = new ByteWriter();
         for (List<Delta> next = waiting.poll(); next != null; next = waiting.poll()) {
             count.addAndGet(-next.size());
             for (Delta write : next) {
-                ReplicationFields.delta(encoded, write);
+                ReplicationFields.delta(encoded, ReplicationFields.forLevel(write, level));
                 writes++;
                 if (encoded.size() >= MESSAGE_BYTES) {
-                    send(writes, encoded);
+                    send(receivers, writes, encoded);
                     writes = 0;
                     encoded = new ByteWriter();
                 }
             }
         }
         if (writes > 0) {
-            send(writes, encoded);
+            send(receivers, writes, encoded);
         }
     }
 
     /** Sends encoded writes in the format {@link ReplicationFields#WRITES}. */
-    private void send(int writes, ByteWriter encoded) {
+    private void send(List<NodeId> receivers, int writes, ByteWriter encoded) {
         byte[] message =
                 Kind.WRITES.message(
                         out -> {
@@ -96,6 +105,6 @@ final class WriteBroadcaster {
                             out.int32(writes);
                             out.append(encoded);
                         });
-        peers.forEach(peer -> network.send(peer, Topic.REPLICATION, message));
+        receivers.forEach(peer -> network.send(peer, Topic.REPLICATION, message));
     }
 }

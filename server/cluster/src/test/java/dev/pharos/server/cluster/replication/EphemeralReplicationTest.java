@@ -242,21 +242,11 @@ final class EphemeralReplicationTest {
     }
 
     @Test
-    void sendsNoRollCallToAnOlderPeer() {
-        levels.put(C, FeatureLevel.SILENCE_REPORTS.number());
-        callRoll();
-
-        assertThat(network.rollCalls).containsExactly(B);
-        assertThat(half.hasOlderPeer).isTrue();
-    }
-
-    @Test
     void sendsNoFurtherRollCallToAPeerThatHasNotAnswered() {
         callRoll();
         half.rollCalls.accept(RollCall.NONE);
 
         assertThat(network.rollCalls).containsExactly(B, C);
-        assertThat(half.hasOlderPeer).isFalse();
     }
 
     private void callRoll() {
@@ -360,7 +350,6 @@ final class EphemeralReplicationTest {
         final List<Set<NodeId>> settled = new ArrayList<>();
         Set<NodeId> connectionNodes = Set.of();
         Consumer<RollCall> rollCalls;
-        boolean hasOlderPeer;
         boolean busy;
         int merged;
 
@@ -418,11 +407,6 @@ final class EphemeralReplicationTest {
         @Override
         public void acceptWitnesses(NodeId peer, List<Witness> witnesses) {
             throw new AssertionError("not answered here");
-        }
-
-        @Override
-        public void setHasOlderPeer(boolean isOlder) {
-            hasOlderPeer = isOlder;
         }
 
         @Override

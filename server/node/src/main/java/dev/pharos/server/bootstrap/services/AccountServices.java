@@ -65,6 +65,6 @@ public record AccountServices(
                         gate.state().configs(),
                         access,
                         new SettingChanges(gate.state().configs(), JsonLayouts.ALL),
-                        gate.state().of(HoldState.SUBJECT)::view));
+                        () -> gate.state().of(HoldState.SUBJECT).view()));
     }
 }

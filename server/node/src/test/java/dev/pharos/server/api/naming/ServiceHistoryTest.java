@@ -6,13 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
-import dev.pharos.core.contact.ReturnTime;
+import dev.pharos.core.contact.CloseDetails;
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.CloseDetails;
-import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.HealthCheckState;
 import dev.pharos.core.naming.Instance;
@@ -303,8 +302,7 @@ final class ServiceHistoryTest {
     void saysThatAClientDidNotComeBackAfterItMoved() {
         ClientId direct = ClientId.connection(ClientId.connectionId(1, ONE.ip(), 1));
         done(c.instances.register(SCRIPT, ORDERS, direct, List.of(ONE)));
-        c.instances.disconnect(
-                direct, ConnectionEnd.MOVED, new CloseDetails(true, "", ReturnTime.STANDARD));
+        c.instances.disconnect(direct, ConnectionEnd.MOVED, new CloseDetails(true, ""));
         pass(60);
 
         assertThat(reasons())

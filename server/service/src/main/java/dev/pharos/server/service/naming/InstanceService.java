@@ -1,13 +1,16 @@
 package dev.pharos.server.service.naming;
 
+import dev.pharos.core.contact.ClientInfo;
+import dev.pharos.core.contact.ClientInfo.Kind;
+import dev.pharos.core.contact.CloseDetails;
+import dev.pharos.core.contact.ConnectionEnd;
+import dev.pharos.core.memory.SharedTexts;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.CloseDetails;
-import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Disconnect;
@@ -93,15 +96,7 @@ public final class InstanceService {
             return persist(caller, service, instance);
         }
         ClientId client = ClientId.address(instance.ip(), instance.port(), true);
-        // Skips a known instance, because a second heartbeat would hide the client's real interval.
-        // A link's copy belongs to another client, so it does not count as known. Skips an
-        // unhealthy instance, because a heartbeat would make it healthy.
-        boolean needsRenewal =
-                caller.isSdk()
-                        && instance.healthy()
-                        && findCurrent(service, instance).map(CopyMark::isCopy).orElse(true);
-        CompletionStage<Void> done = register(caller, service, client, List.of(instance), true);
-        return needsRenewal ? done.thenRun(() -> renew(caller, service, instance)) : done;
+        return register(caller, service, client, List.of(instance), true);
     }
 
     /**
@@ -562,8 +557,22 @@ public final class InstanceService {
                         client,
                         instances,
                         sendsHeartbeats,
-                        sendsHeartbeats ? caller.socketIp() : "",
+                        info(caller, sendsHeartbeats),
                         now));
+    }
+
+    private static ClientInfo info(Caller caller, boolean sendsHeartbeats) {
+        if (sendsHeartbeats) {
+            return new ClientInfo(
+                    caller.isSdk() ? Kind.STANDARD : Kind.SCRIPT,
+                    SharedTexts.share(caller.socketIp()));
+        }
+        if (caller.agent().startsWith("Nacos-Python-Client")) {
+            return ClientInfo.PYTHON;
+        }
+        return caller.agent().startsWith("Nacos-Rust-Client")
+                ? ClientInfo.RUST
+                : ClientInfo.STANDARD;
     }
 
     private void requireValid(Caller caller, ServiceName service, List<Instance> instances) {

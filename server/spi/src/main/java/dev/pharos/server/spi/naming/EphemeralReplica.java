@@ -123,9 +123,6 @@ public interface EphemeralReplica {
     /** Records the answer of a peer to this node's roll call. */
     void acceptWitnesses(NodeId peer, List<Witness> witnesses);
 
-    /** Records whether a reachable peer runs a release that cannot answer a roll call. */
-    void setHasOlderPeer(boolean isOlder);
-
     /** Records the silent clients that another node has reported. */
     void acceptSilence(List<SilentClient> clients);
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.config.stay;
 
+import dev.pharos.core.contact.SharedPath;
 import dev.pharos.server.spi.client.Stay;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ final class Routes {
     static final class Route {
         private final String name;
         private final long openedMillis;
-        private Stay.Client first;
+        private final SharedPath path;
         private int open;
         private volatile boolean isShared;
         private volatile boolean isProxy;
@@ -32,7 +33,7 @@ final class Routes {
 
         private Route(String name, Stay.Client first, long openedMillis) {
             this.name = name;
-            this.first = first;
+            this.path = new SharedPath(first.ip());
             this.openedMillis = openedMillis;
         }
 
@@ -42,18 +43,10 @@ final class Routes {
 
         private void add(Stay.Client client, String socketIp) {
             open++;
-            boolean isFirstNamed = !UNNAMED.contains(first.app());
-            if (!client.ip().equals(first.ip())
-                    || (isFirstNamed
-                            && !UNNAMED.contains(client.app())
-                            && !client.app().equals(first.app()))) {
-                isShared = true;
-            }
+            path.add(client.ip(), UNNAMED.contains(client.app()) ? "" : client.app());
+            isShared = path.isShared();
             if (isShared || !client.ip().equals(socketIp)) {
                 isProxy = true;
-            }
-            if (!isFirstNamed) {
-                first = client;
             }
         }
     }

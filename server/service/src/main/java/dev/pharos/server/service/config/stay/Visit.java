@@ -2,8 +2,8 @@ package dev.pharos.server.service.config.stay;
 
 import dev.pharos.core.config.ConfigReader;
 import dev.pharos.core.config.ConfigView.SelectedVersion;
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.client.Stay;
 import java.time.Duration;

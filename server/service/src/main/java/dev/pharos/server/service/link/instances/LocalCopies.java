@@ -1,11 +1,11 @@
 package dev.pharos.server.service.link.instances;
 
+import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.ConnectionEnd;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.link.side.CopyRules;

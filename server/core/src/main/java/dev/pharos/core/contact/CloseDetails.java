@@ -1,6 +1,4 @@
-package dev.pharos.core.naming;
-
-import dev.pharos.core.contact.ReturnTime;
+package dev.pharos.core.contact;
 
 /**
  * The details of a gRPC client whose connection has ended.
@@ -9,6 +7,6 @@ import dev.pharos.core.contact.ReturnTime;
  *     process. A reset does not count, because a load balancer can send it in the client's name.
  * @param claimedIp the address that the client has reported as its own, or an empty text
  */
-public record CloseDetails(boolean isByPeer, String claimedIp, ReturnTime returnTime) {
-    public static final CloseDetails UNKNOWN = new CloseDetails(false, "", ReturnTime.STANDARD);
+public record CloseDetails(boolean isByPeer, String claimedIp) {
+    public static final CloseDetails UNKNOWN = new CloseDetails(false, "");
 }

@@ -1,4 +1,4 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.contact;
 
 /** How the connection of a gRPC client has ended. */
 public enum ConnectionEnd {
