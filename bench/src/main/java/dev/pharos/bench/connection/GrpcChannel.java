@@ -30,6 +30,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * A gRPC connection for small messages that are encoded in advance. Thread-safe.
@@ -194,6 +195,7 @@ final class GrpcChannel extends ByteToMessageDecoder {
         private final LoadConnection.Reply end;
         private final ByteBuf received = Unpooled.buffer(0);
         private byte[] last = {};
+        private Supplier<byte[]> whole = () -> last;
         private int id;
 
         /** Whether compressed messages are inflated only as far as their request id. */
@@ -246,20 +248,27 @@ final class GrpcChannel extends ByteToMessageDecoder {
                 boolean isCompressed = in.readBoolean();
                 byte[] bytes = ByteBufUtil.getBytes(in.readSlice(in.readInt()));
                 Traffic.add(bytes.length);
-                last = isCompressed ? inflate(bytes) : bytes;
+                take(bytes, isCompressed);
                 messages.accept(last);
             }
             received.discardReadBytes().writeBytes(data);
         }
 
-        private byte[] inflate(byte[] bytes) {
-            if (isSkimming) {
-                byte[] start = ResponseBytes.inflate(bytes, SKIMMED_BYTES);
-                if (ResponseBytes.contains(start, "requestId")) {
-                    return start;
-                }
-            }
-            return ResponseBytes.inflate(bytes, Integer.MAX_VALUE);
+        /** Returns the whole last message. Call this while that message is handled. */
+        Supplier<byte[]> whole() {
+            return whole;
+        }
+
+        private void take(byte[] bytes, boolean isCompressed) {
+            whole = () -> isCompressed ? ResponseBytes.inflate(bytes, Integer.MAX_VALUE) : bytes;
+            byte[] start =
+                    isCompressed && isSkimming
+                            ? ResponseBytes.inflate(bytes, SKIMMED_BYTES)
+                            : new byte[0];
+            last =
+                    start.length > 0 && ResponseBytes.contains(start, "requestId")
+                            ? start
+                            : whole.get();
         }
 
         private void end(String failure) {

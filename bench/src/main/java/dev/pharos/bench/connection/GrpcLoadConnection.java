@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** gRPC connection like that of a 2.x client. Pushes are acknowledged at once. */
 public final class GrpcLoadConnection implements LoadConnection {
@@ -93,11 +94,16 @@ public final class GrpcLoadConnection implements LoadConnection {
     }
 
     /**
-     * Sets whether compressed pushes are cut short. The driver shares its cores with the server, so
-     * it inflates a long push only if it must check the content.
+     * Cuts compressed pushes short from now on. The driver shares its cores with the server, so it
+     * inflates a long push only after the measurement, with {@link #wholePush}.
      */
-    public void setSkimming(boolean isSkimming) {
-        stream.isSkimming = isSkimming;
+    public void skimPushes() {
+        stream.isSkimming = true;
+    }
+
+    /** Returns the whole of the push that is being handled. */
+    public Supplier<byte[]> wholePush() {
+        return stream.whole();
     }
 
     /** Returns a stage that completes when the server has ended the connection. */

@@ -71,7 +71,7 @@ final class OldClients implements AutoCloseable {
                         ResponseBytes.inflate(
                                 Arrays.copyOf(packet.getData(), packet.getLength()),
                                 Integer.MAX_VALUE);
-                arrival.ifPresent(one -> one.received(number, push));
+                arrival.ifPresent(one -> one.received(number, () -> push));
                 long id = ResponseBytes.numberAfter(push, "\"lastRefTime\":");
                 byte[] ack =
                         ("{\"type\":\"push-ack\",\"lastRefTime\":\"" + id + "\"}")

@@ -4,6 +4,7 @@ import dev.pharos.bench.connection.EncodedRequests;
 import dev.pharos.bench.connection.GrpcLoadConnection;
 import dev.pharos.bench.connection.HttpLoadConnection;
 import dev.pharos.bench.connection.ResponseBytes;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,9 @@ import java.util.concurrent.TimeUnit;
 /** A configuration of 100 KB, and its gRPC listeners. */
 final class SharedConfig {
     private static final int CONTENT_BYTES = 100_000;
+
+    /** This part of a response has the beginning of the content. */
+    private static final int START_BYTES = 1_000;
 
     private final String dataId = "wide" + System.currentTimeMillis();
     private final byte[] read = EncodedRequests.get(dataId);
@@ -53,10 +57,12 @@ final class SharedConfig {
         if (ResponseBytes.isType(push, "ConfigChangeNotifyRequest")) {
             listeners
                     .get(number)
-                    .send(
-                            read,
-                            (_, answer) -> arrival.ifPresent(one -> one.received(number, answer)));
+                    .send(read, (_, answer) -> fetched(number, Arrays.copyOf(answer, START_BYTES)));
         }
+    }
+
+    private void fetched(int number, byte[] start) {
+        arrival.ifPresent(one -> one.received(number, () -> start));
     }
 
     /** The values are random, so that the text does not compress better than a real file. */

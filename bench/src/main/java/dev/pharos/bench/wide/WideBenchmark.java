@@ -76,7 +76,7 @@ public final class WideBenchmark {
         WideService service = new WideService(clients, instances);
         service.subscribe(subscribers);
         ResultPrinter.print("%d instances, %d gRPC subscribers:", List.of(instances, subscribers));
-        measure("a deployment of 20 s, and its last change", service::deploy);
+        repeat("a deployment of 20 s, and its last change", service::deploy);
         repeat("one change", service::change);
         service.unsubscribe();
         if (oldClients == 0) {

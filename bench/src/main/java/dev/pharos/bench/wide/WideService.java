@@ -21,16 +21,18 @@ final class WideService {
 
     private final String name = "wide" + System.currentTimeMillis();
     private final Clients clients;
-    private final int instances;
     private final List<GrpcLoadConnection> providers;
     private final List<GrpcLoadConnection> subscribers = new ArrayList<>();
     private volatile Optional<Arrival> arrival = Optional.empty();
-    private int added;
+    private int deployments;
+
+    /** The number of the next new instance. */
+    private int next;
 
     /** The instances that are never replaced share connections, which saves file descriptors. */
     WideService(Clients clients, int instances) throws Exception {
         this.clients = clients;
-        this.instances = instances;
+        this.next = instances;
         this.providers = Clients.startAll(2 * REPLACED + 1, i -> clients.connect(i, _ -> {}));
         Clients.startAll(REPLACED, i -> providers.get(i).require(register(i)));
         Clients.startAll(
@@ -53,47 +55,55 @@ final class WideService {
     void subscribe(int count) throws Exception {
         for (int i = 0; i < count; i++) {
             int number = i;
-            GrpcLoadConnection subscriber =
-                    clients.connect(
-                            i, push -> arrival.ifPresent(one -> one.received(number, push)));
-            subscriber.setSkimming(true);
-            subscriber.require(EncodedRequests.subscribe(name));
+            GrpcLoadConnection subscriber = clients.connect(i, push -> pushed(number, push));
+            subscriber.skimPushes();
             subscribers.add(subscriber);
+            subscriber.require(EncodedRequests.subscribe(name));
+        }
+    }
+
+    private void pushed(int number, byte[] push) {
+        if (ResponseBytes.isType(push, "NotifySubscriberRequest")) {
+            arrival.ifPresent(one -> one.received(number, subscribers.get(number).wholePush()));
         }
     }
 
     /** Replaces instances for 20 s, and returns the seconds until all know the last change. */
     double deploy() throws Exception {
+        int leaving = deployments % 2 * REPLACED;
+        int coming = REPLACED - leaving;
+        int firstOld = deployments == 0 ? 0 : next - REPLACED;
+        deployments++;
         long beginNanos = System.nanoTime();
         for (int i = 0; i < REPLACED; i++) {
             sleepUntil(beginNanos, 100L * i);
-            providers.get(REPLACED + i).require(register(instances + i));
+            providers.get(coming + i).require(register(next++));
             sleepUntil(beginNanos, 100L * i + 50);
             if (i < REPLACED - 1) {
-                providers.get(i).require(deregister(i));
+                providers.get(leaving + i).require(deregister(firstOld + i));
             }
         }
-        String gone = quoted(REPLACED - 1);
-        String last = quoted(instances + REPLACED - 1);
+        String gone = quoted(firstOld + REPLACED - 1);
+        String last = quoted(next - 1);
         return await(
-                providers.get(REPLACED - 1),
-                deregister(REPLACED - 1),
+                providers.get(leaving + REPLACED - 1),
+                deregister(firstOld + REPLACED - 1),
                 list -> ResponseBytes.contains(list, last) && !ResponseBytes.contains(list, gone));
     }
 
     /** Makes one change, and returns the seconds until all subscribers know it. */
     double change() throws Exception {
         Predicate<byte[]> isCurrent = showsNextChange();
-        return await(providers.getLast(), register(instances + REPLACED + added++), isCurrent);
+        return await(providers.getLast(), register(next++), isCurrent);
     }
 
     /** Makes one change without waiting for the gRPC subscribers. */
     void changeQuietly() throws Exception {
-        providers.getLast().require(register(instances + REPLACED + added++));
+        providers.getLast().require(register(next++));
     }
 
     Predicate<byte[]> showsNextChange() {
-        String ip = ip(instances + REPLACED + added);
+        String ip = ip(next);
         return list ->
                 ResponseBytes.contains(list, ip + '"') || ResponseBytes.contains(list, ip + '\\');
     }
@@ -104,13 +114,11 @@ final class WideService {
 
     private double await(GrpcLoadConnection provider, byte[] request, Predicate<byte[]> isCurrent)
             throws Exception {
-        subscribers.forEach(one -> one.setSkimming(false));
         Arrival awaited = new Arrival(subscribers.size(), isCurrent);
         arrival = Optional.of(awaited);
         provider.require(request);
         double seconds = awaited.awaitSeconds();
         arrival = Optional.empty();
-        subscribers.forEach(one -> one.setSkimming(true));
         return seconds;
     }
 

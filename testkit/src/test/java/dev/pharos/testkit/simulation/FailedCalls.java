@@ -11,7 +11,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -90,7 +89,10 @@ final class FailedCalls {
         lists.put(call, listed.equals(before) ? before : listed);
         Set<String> callable =
                 world.living(service).stream()
-                        .filter(one -> world.canCall(node, one))
+                        .filter(
+                                one ->
+                                        world.canCall(node, one)
+                                                && one.role.cluster().equals(cluster))
                         .map(one -> one.instance.ip())
                         .collect(Collectors.toSet());
         boolean hadFailedNode = now - failedNodeMillis < OF_FAILED_NODE.toMillis();
@@ -112,16 +114,20 @@ final class FailedCalls {
             double with = one.share(lists.get(one.call()));
             double without =
                     LongStream.rangeClosed(0, one.returnTime().toSeconds())
-                            .mapToObj(ago -> unprotected.lists.get(one.call().secondsAgo(ago)))
-                            .filter(Objects::nonNull)
+                            .mapToObj(ago -> unprotected.list(one.call().secondsAgo(ago)))
                             .mapToDouble(one::share)
                             .max()
-                            .orElse(0);
+                            .orElseThrow();
             if (with > without) {
                 fail(
                         "%s fails %.2f, and %.2f without protection: %s",
                         one, with, without, lists.get(one.call()));
             }
         }
+    }
+
+    /** A node that does not serve gives a consumer no list. */
+    private List<String> list(Call call) {
+        return lists.getOrDefault(call, List.of());
     }
 }

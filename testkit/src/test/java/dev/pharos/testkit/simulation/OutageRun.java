@@ -231,7 +231,8 @@ final class OutageRun {
 
     private void failRoute(Route route, boolean closes, Duration length) {
         // With one address for each provider, nothing shows that they share a load balancer.
-        if (!hasOneRoute || route == Route.DIRECT) {
+        // Heartbeats do not notice a short restart, so they prove that a replica is in contact.
+        if (!hasOneRoute || route == Route.DIRECT || (closes && hasHeartbeats)) {
             mayHideProviders();
         }
         Predicate<SimProvider> isOnRoute = one -> one.role.route() == route;

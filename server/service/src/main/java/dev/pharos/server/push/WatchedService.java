@@ -86,7 +86,7 @@ final class WatchedService implements PushRetries.Watched {
         EncodedValue<ServiceView> then = current.get();
         // Rounds the time, so that the first pushes to a client usually share one write.
         runtime.afterAbout(
-                settings.windowMax(),
+                settings.cheapWindowMax(),
                 loop,
                 () -> {
                     EncodedValue<ServiceView> now = current.get();
@@ -163,7 +163,7 @@ final class WatchedService implements PushRetries.Watched {
     /** Returns the shortest time between two pushes, which grows with the cost of a push. */
     private Duration rest(ServiceView view) {
         long sent = (long) view.instances().size() * (subscribers.size() + ENCODING_SENDS);
-        return bounded(sent * REST_NANOS);
+        return Duration.ofNanos(Math.min(sent * REST_NANOS, settings.windowMax().toNanos()));
     }
 
     /**
@@ -186,12 +186,12 @@ final class WatchedService implements PushRetries.Watched {
 
     private Duration bounded(long nanos) {
         return Duration.ofNanos(
-                Math.clamp(nanos, settings.windowMin().toNanos(), settings.windowMax().toNanos()));
+                Math.clamp(nanos, settings.windowMin().toNanos(), settings.cheapWindowMax().toNanos()));
     }
 
     private void pushAll() {
         if (!pushing.getAsBoolean() && !subscribers.isEmpty()) {
-            runtime.after(settings.windowMax(), loop, this::pushAll);
+            runtime.after(settings.cheapWindowMax(), loop, this::pushAll);
             return;
         }
         scheduled = false;

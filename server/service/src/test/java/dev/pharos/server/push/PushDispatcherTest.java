@@ -116,7 +116,7 @@ final class PushDispatcherTest {
         PushSettings settings = PushSettings.STANDARD;
         AtomicReference<EncodedValue<ServiceView>> current = new AtomicReference<>(nothing());
         dispatcher.subscribe(ORDERS, "", probe, current::get);
-        runtime.pass(settings.windowMax().minus(settings.windowMin().dividedBy(2)));
+        runtime.pass(settings.cheapWindowMax().minus(settings.windowMin().dividedBy(2)));
         current.set(described(1));
         dispatcher.changed(ORDERS, current.get());
         runtime.pass(Duration.ofSeconds(10));

@@ -97,10 +97,21 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
                 tail.gzip(
                         ByteBufUtil.getBytes(
                                 Unpooled.wrappedBuffer(opening(payload), payload.ownBytes())));
-        ByteBuf prefix =
-                allocator.buffer(MessageReader.PREFIX_BYTES).writeByte(1).writeInt(gzip.length());
-        ByteBuf stream = Unpooled.wrappedBuffer(gzip.start(), gzip.shared(), gzip.end());
-        return new Frame(Unpooled.wrappedBuffer(prefix, stream), gzip.shared());
+        boolean isLarge = gzip.length() > Payload.SMALL_BYTES;
+        ByteBuf start =
+                allocator
+                        .buffer(
+                                MessageReader.PREFIX_BYTES
+                                        + (isLarge ? gzip.start().length : gzip.length()))
+                        .writeByte(1)
+                        .writeInt(gzip.length())
+                        .writeBytes(gzip.start());
+        return isLarge
+                ? new Frame(
+                        Unpooled.wrappedBuffer(
+                                start, Unpooled.wrappedBuffer(gzip.shared(), gzip.end())),
+                        gzip.shared())
+                : new Frame(start.writeBytes(gzip.shared()).writeBytes(gzip.end()), NOTHING);
     }
 
     private static Payload read(CodedInputStream in) throws IOException {

@@ -400,14 +400,13 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * Compresses the end of a message if this client will get it compressed, so that the event loop
-     * need not do that. Returns its uncompressed length.
+     * Returns the length of a message's end as this client gets it. The first call may compress
+     * that end, so make it on the encoder's thread if the end is large.
      */
     int prepare(SharedTail tail) {
-        if (connection.acceptsGzip() && Payload.isCompressed(tail)) {
-            tail.compress();
-        }
-        return tail.bytes().length;
+        return connection.acceptsGzip() && Payload.isCompressed(tail)
+                ? tail.compress()
+                : tail.bytes().length;
     }
 
     /**
@@ -446,9 +445,11 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
         @Override
         public int approximateLength() {
-            return end(encoded == null ? services.instances().localView(service()) : encoded.view())
-                    .bytes()
-                    .length;
+            return prepare(
+                    end(
+                            encoded == null
+                                    ? services.instances().localView(service())
+                                    : encoded.view()));
         }
 
         private SharedTail end(EncodedValue<ServiceView> view) {

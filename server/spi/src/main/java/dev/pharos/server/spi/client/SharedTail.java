@@ -57,9 +57,9 @@ public final class SharedTail {
         return bytes;
     }
 
-    /** Compresses the tail now, so that {@link #gzip} is quick on an event loop. */
-    public void compress() {
-        var _ = deflated();
+    /** Compresses the tail if that has not happened yet, and returns its compressed length. */
+    public int compress() {
+        return deflated().blocks().length;
     }
 
     /** Returns the gzip stream of a head and this tail. The head stays uncompressed. */
