@@ -287,7 +287,7 @@ final class ArchitectureTest {
         checkStackedLayers(
                 SERVICE_CONFIG,
                 config + ".edit",
-                config + ".stay",
+                config + ".listen",
                 config,
                 config + ".namespace",
                 config + ".search",

@@ -36,7 +36,8 @@ public record PushSettings(
 
     /** Returns the longest wait for a cheap push, which is the delay of every push in Nacos. */
     Duration cheapWindowMax() {
-        return Duration.ofNanos(Math.clamp(NACOS_DELAY_NANOS, windowMin.toNanos(), windowMax.toNanos()));
+        return Duration.ofNanos(
+                Math.clamp(NACOS_DELAY_NANOS, windowMin.toNanos(), windowMax.toNanos()));
     }
 
     /**

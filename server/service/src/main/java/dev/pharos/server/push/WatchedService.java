@@ -186,7 +186,10 @@ final class WatchedService implements PushRetries.Watched {
 
     private Duration bounded(long nanos) {
         return Duration.ofNanos(
-                Math.clamp(nanos, settings.windowMin().toNanos(), settings.cheapWindowMax().toNanos()));
+                Math.clamp(
+                        nanos,
+                        settings.windowMin().toNanos(),
+                        settings.cheapWindowMax().toNanos()));
     }
 
     private void pushAll() {

@@ -117,11 +117,11 @@ public final class LongPolls implements Endpoints {
         String socketIp = call.remote().getAddress().getHostAddress();
         return changed.thenCompose(
                 found -> {
-                    var visit =
-                            new PollVisit(
-                                    configs.stays().open(subscriber, socketIp), reader, !mayPark);
-                    LongPoll poll = new LongPoll(subscriber, lines, visit);
-                    visit.begin(caller, lines, poll.response);
+                    var session =
+                            new PollSession(
+                                    configs.periods().open(subscriber, socketIp), reader, !mayPark);
+                    LongPoll poll = new LongPoll(subscriber, lines, session);
+                    session.begin(caller, lines, poll.response);
                     if (!found.isEmpty() || !mayPark) {
                         poll.changed(found);
                         return poll.response;
@@ -181,14 +181,14 @@ public final class LongPolls implements Endpoints {
         private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
 
         private final Set<ConfigKey> returned;
-        private final PollVisit visit;
+        private final PollSession session;
 
         /**
          * Creates a poll. If the client's previous poll was answered with a change, this new poll
          * proves that the answer has arrived. The constructor records this.
          */
-        LongPoll(Subscriber subscriber, List<ListenedConfig> lines, PollVisit visit) {
-            this.visit = visit;
+        LongPoll(Subscriber subscriber, List<ListenedConfig> lines, PollSession session) {
+            this.session = session;
             this.subscriber = subscriber;
 
             this.returned = configs.listeners().returned(subscriber, lines);
@@ -250,13 +250,13 @@ public final class LongPolls implements Endpoints {
         synchronized void changed(List<ListenedConfig> changed) {
             if (!response.isDone()) {
                 configs.listeners().told(subscriber, changed);
-                visit.answer(changed);
+                session.answer(changed);
                 response.complete(LongPolls.response(changed));
             }
         }
 
         synchronized void unchanged() {
-            visit.answer(List.of());
+            session.answer(List.of());
             response.complete(LongPolls.response(List.of()));
         }
 
@@ -280,7 +280,7 @@ public final class LongPolls implements Endpoints {
                 // missed the subscriptions that were added afterwards, so remove them here.
                 configs.listeners().removeChannel(this);
             }
-            call.disconnected().thenRun(visit::close).thenRun(this::unchanged);
+            call.disconnected().thenRun(session::close).thenRun(this::unchanged);
             call.shutdown().thenRun(this::unchanged);
         }
     }

@@ -297,7 +297,7 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
                 throw full;
             }
             if (isNew) {
-                client.visit().listens(call.caller(), listening.key(), listening.md5());
+                client.listenSession().listens(call.caller(), listening.key(), listening.md5());
             }
         }
         client.hasListened();

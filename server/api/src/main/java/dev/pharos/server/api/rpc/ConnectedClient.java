@@ -18,7 +18,7 @@ import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.naming.ServiceJson;
 import dev.pharos.server.service.config.ListenedConfig;
-import dev.pharos.server.service.config.stay.Visit;
+import dev.pharos.server.service.config.listen.ListenSession;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeAddress;
@@ -68,7 +68,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private final ClientId id;
     private final RpcDispatcher.Services services;
     private final ListEncoder encoder;
-    private final Visit visit;
+    private final ListenSession session;
     private final ClientCache cache;
     private final boolean listensLate;
     private final Map<ConfigKey, ListenedConfig> listenedConfigs = new ConcurrentHashMap<>();
@@ -112,7 +112,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         this.id = ClientId.connection(connection.id());
         this.services = services;
         this.encoder = encoder;
-        this.visit = services.configs().stays().open(subscriber(), socketIp);
+        this.session = services.configs().periods().open(subscriber(), socketIp);
         this.cache = new JavaClientCache(connection, services.runtime(), listenedConfigs);
         Optional<Duration> delay = connection.setup().listenDelay();
         this.listensLate = delay.isPresent();
@@ -137,7 +137,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
     /** Ends the records about the connection. */
     void disconnected() {
-        visit.end(Visit.Ending.of(connection.end()));
+        session.end(ListenSession.Ending.of(connection.end()));
         services.configs().listeners().noteDisconnect(connection.id());
     }
 
@@ -153,8 +153,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         return id;
     }
 
-    Visit visit() {
-        return visit;
+    ListenSession listenSession() {
+        return session;
     }
 
     /**
@@ -290,7 +290,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      */
     void fetched(ConfigKey key, Optional<ConfigView.SelectedVersion> found) {
         String md5 = found.map(one -> one.content().md5()).orElse(ConfigContent.NO_MD5);
-        visit.fetched(
+        session.fetched(
                 key, found, Optional.ofNullable(listenedConfigs.get(key)).map(ListenedConfig::md5));
         listenedConfigs.computeIfPresent(
                 key,
@@ -329,7 +329,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
     void removeListened(ConfigKey key) {
         listenedConfigs.remove(key);
-        visit.unlistens(key);
+        session.unlistens(key);
         announced.remove(key);
     }
 
@@ -348,7 +348,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
                     yield !connection.isClosed();
                 }
                 announced.add(changed.key());
-                visit.notified();
+                session.notified();
                 yield connection.offer(new ConfigPush(changed, listening));
             }
         };

@@ -126,7 +126,7 @@ public final class Redirects implements AutoCloseable {
     private final NodeRuntime runtime;
     private final ClusterView view;
     private final Readiness readiness;
-    private final Map<Client, Stay> clients = new LinkedHashMap<>();
+    private final Map<Client, ClientState> clients = new LinkedHashMap<>();
 
     /**
      * The recent redirects, keyed by {@link Client#origin}. They are used to recognize a redirected
@@ -169,13 +169,13 @@ public final class Redirects implements AutoCloseable {
     }
 
     /** The redirect state of one connection. Times are values of {@link NodeRuntime#nanos}. */
-    private static final class Stay {
+    private static final class ClientState {
         private final long sinceNanos;
         private int returns;
         private boolean wasRedirected;
         private Optional<Redirect> redirect = Optional.empty();
 
-        Stay(long sinceNanos, int returns) {
+        ClientState(long sinceNanos, int returns) {
             this.sinceNanos = sinceNanos;
             this.returns = returns;
         }
@@ -217,7 +217,8 @@ public final class Redirects implements AutoCloseable {
     public synchronized MoveProgress progress() {
         boolean isDone =
                 unreadySteps > NOTICE_STEPS
-                        && clients.values().stream().allMatch(stay -> stay.returns >= RETURNS_MAX);
+                        && clients.values().stream()
+                                .allMatch(state -> state.returns >= RETURNS_MAX);
         return new MoveProgress(isDone, clients.size());
     }
 
@@ -229,13 +230,14 @@ public final class Redirects implements AutoCloseable {
         if (last != null) {
             outcomes.returned(last.returns());
         }
-        clients.put(client, new Stay(runtime.nanos(), last == null ? 0 : last.returns() + 1));
+        clients.put(
+                client, new ClientState(runtime.nanos(), last == null ? 0 : last.returns() + 1));
     }
 
     synchronized void disconnected(Client client) {
-        Stay stay = clients.remove(client);
-        if (stay != null && stay.wasRedirected) {
-            outcomes.departed(stay.returns);
+        ClientState state = clients.remove(client);
+        if (state != null && state.wasRedirected) {
+            outcomes.departed(state.returns);
         }
     }
 
@@ -270,7 +272,7 @@ public final class Redirects implements AutoCloseable {
             countedSinceNanos = runtime.nanos();
         }
         if (wasKeeping && !isKeeping) {
-            clients.values().forEach(stay -> stay.returns = 0);
+            clients.values().forEach(state -> state.returns = 0);
 
             stepClients = Math.max(STEP_CLIENTS_MIN, Math.ceilDiv(clients.size(), MOVE_STEPS));
             LOG.info("moving clients={} to other nodes", clients.size());
@@ -340,19 +342,19 @@ public final class Redirects implements AutoCloseable {
      */
     private synchronized Optional<Redirect> redirect(
             Client client, List<Optional<NodeAddress>> targets) {
-        Stay stay = clients.get(client);
-        if (stay == null) {
+        ClientState state = clients.get(client);
+        if (state == null) {
             return Optional.empty();
         }
-        if (stay.redirect.isPresent()) {
-            return stay.redirect.filter(it -> isWithin(it.atNanos(), LEAVING));
+        if (state.redirect.isPresent()) {
+            return state.redirect.filter(it -> isWithin(it.atNanos(), LEAVING));
         }
         boolean isReady = readiness.unreadyReason().isEmpty();
-        if (isReady && !isWithin(stay.sinceNanos, RETURNS_EXPIRY)) {
-            stay.returns = 0;
+        if (isReady && !isWithin(state.sinceNanos, RETURNS_EXPIRY)) {
+            state.returns = 0;
         }
         if (targets.isEmpty()
-                || stay.returns >= RETURNS_MAX
+                || state.returns >= RETURNS_MAX
                 || (isReady && client.hasInstances())) {
             return Optional.empty();
         }
@@ -360,14 +362,15 @@ public final class Redirects implements AutoCloseable {
         // Always use a ConnectResetRequest for a client with ephemeral instances, so that this node
         // keeps the instances while the client reconnects. With the error code 301, they would be
         // removed as soon as the connection ends.
-        send(client, stay, target, target.isPresent() || client.hasInstances());
-        return stay.redirect;
+        send(client, state, target, target.isPresent() || client.hasInstances());
+        return state.redirect;
     }
 
-    private void send(Client client, Stay stay, Optional<NodeAddress> target, boolean withReset) {
-        Redirect redirect = new Redirect(withReset, stay.returns, runtime.nanos());
-        stay.redirect = Optional.of(redirect);
-        stay.wasRedirected = true;
+    private void send(
+            Client client, ClientState state, Optional<NodeAddress> target, boolean withReset) {
+        Redirect redirect = new Redirect(withReset, state.returns, runtime.nanos());
+        state.redirect = Optional.of(redirect);
+        state.wasRedirected = true;
         if (remembered++ < REMEMBERED_MAX) {
             departures.computeIfAbsent(client.origin(), _ -> new ArrayDeque<>()).add(redirect);
         }
@@ -379,11 +382,11 @@ public final class Redirects implements AutoCloseable {
 
     private void closeIfIgnored(Client client, Redirect redirect) {
         synchronized (this) {
-            Stay stay = clients.get(client);
-            if (stay == null) {
+            ClientState state = clients.get(client);
+            if (state == null) {
                 return;
             }
-            stay.redirect = Optional.empty();
+            state.redirect = Optional.empty();
         }
         // Closes an unused connection only if this node is not ready and is not cut off. The Python
         // SDK may have abandoned the connection. If such a connection ends with an error, the SDK

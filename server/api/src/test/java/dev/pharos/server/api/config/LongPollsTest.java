@@ -37,8 +37,8 @@ import dev.pharos.server.service.config.edit.WriteGuard;
 import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.client.ListenPeriod;
 import dev.pharos.server.spi.client.PushChannel;
-import dev.pharos.server.spi.client.Stay;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.CommitHandler;
 import dev.pharos.server.spi.log.MemberLevels;
@@ -128,15 +128,15 @@ final class LongPollsTest {
         var _ = listen("30000");
         publish(NEWER);
         runtime.pass(Duration.ofSeconds(10));
-        Stay.Filter filter = new Stay.Filter(List.of(KEY), List.of());
-        Stay left = configs.stays().report(filter).stays().getLast();
-        assertThat(left.start()).isEqualTo(Stay.Start.CHANGED);
+        ListenPeriod.Filter filter = new ListenPeriod.Filter(List.of(KEY), List.of());
+        ListenPeriod left = configs.periods().report(filter).periods().getLast();
+        assertThat(left.start()).isEqualTo(ListenPeriod.Start.CHANGED);
         assertThat(left.hasLeft()).isTrue();
 
         var _ = listen("30000", NEWER_MD5);
-        assertThat(configs.stays().report(filter).stays())
-                .extracting(Stay::end)
-                .endsWith(Stay.End.OPEN);
+        assertThat(configs.periods().report(filter).periods())
+                .extracting(ListenPeriod::end)
+                .endsWith(ListenPeriod.End.OPEN);
     }
 
     @Test

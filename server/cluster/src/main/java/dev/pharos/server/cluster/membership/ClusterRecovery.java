@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * operator asks for it. The steps are:
  *
  * <ol>
- *   <li>The asked node collects a {@link Survivor} from each reachable node with data.
+ *   <li>The asked node collects a {@link RemainingNode} from each reachable node with data.
  *   <li>It tells these nodes which of them has the newest log. That node is the <i>source</i>.
  *   <li>The source gives the cluster a new id, so that the lost members are refused if they return.
  *       It then makes the remaining members the only voters.
@@ -103,11 +103,11 @@ final class ClusterRecovery {
     /** See {@link Maintenance#recover}. */
     RecoveryPlan run(boolean isConfirmed, List<String> stopped) {
         MembershipStatus status = freshStatus.get();
-        List<Survivor> all = survivors(status);
+        List<RemainingNode> all = remainingNodes(status);
         if (all.isEmpty()) {
             throw new FaultException(status.noLeader());
         }
-        Survivor source = Survivor.newest(all);
+        RemainingNode source = RemainingNode.newest(all);
         List<String> silent =
                 source.lost().keySet().stream()
                         .filter(member -> !status.hasStopped(member))
@@ -132,7 +132,7 @@ final class ClusterRecovery {
                 2 * source.lost().size() <= source.voters().size(),
                 Math.max(
                         0,
-                        all.stream().mapToLong(Survivor::lostApplied).max().orElse(0)
+                        all.stream().mapToLong(RemainingNode::lostApplied).max().orElse(0)
                                 - source.end().index()));
     }
 
@@ -140,7 +140,7 @@ final class ClusterRecovery {
     private static void requireStatement(List<String> silent, List<String> stopped) {
         List<String> unknown = silent.stream().filter(one -> !stopped.contains(one)).toList();
         if (!unknown.isEmpty()) {
-            throw new Survivor.Objection(
+            throw new RemainingNode.Objection(
                             new Phrase("these members do not answer, and may be running: {nodes}")
                                     .with("nodes", Phrase.list(unknown)),
                             RecoveryPlan.SILENT_REMEDY)
@@ -151,27 +151,27 @@ final class ClusterRecovery {
         }
     }
 
-    private List<Survivor> survivors(MembershipStatus status) {
+    private List<RemainingNode> remainingNodes(MembershipStatus status) {
         ClusterObservation observation = status.observation();
         Optional<String> cluster = status.content().cluster();
-        List<Survivor> all = new ArrayList<>();
+        List<RemainingNode> all = new ArrayList<>();
         if (cluster.isEmpty()) {
             return all;
         }
         if (!observation.own().empty()) {
-            all.add(Survivor.of(status, group.get().logEnd()));
+            all.add(RemainingNode.of(status, group.get().logEnd()));
         }
         observation.seeds().stream()
                 .filter(seed -> seed.reached() && seed.clusterOfData().equals(cluster))
                 .map(seed -> seed.id().orElseThrow())
                 .distinct()
                 .map(node -> ask(node, ByteWriter.encode(DESCRIBE, _ -> {}), status))
-                .forEach(answer -> all.add(Survivor.FORMAT.read(new ByteReader(answer))));
+                .forEach(answer -> all.add(RemainingNode.FORMAT.read(new ByteReader(answer))));
         return all;
     }
 
     /** Tells the source last, because it closes its connections to the nodes with the old id. */
-    private void decide(Decision chosen, List<Survivor> all, MembershipStatus status) {
+    private void decide(Decision chosen, List<RemainingNode> all, MembershipStatus status) {
         LOG.warn(
                 "recovering the cluster for an operator: cluster={} source={} members={}",
                 chosen.cluster,
@@ -182,7 +182,7 @@ final class ClusterRecovery {
         NodeId self = parts.self().id();
         byte[] message = ByteWriter.encode(DECIDE, out -> DECISION.write(out, chosen));
         all.stream()
-                .map(Survivor::id)
+                .map(RemainingNode::id)
                 .filter(node -> !node.equals(self) && !node.equals(chosen.source))
                 .forEach(node -> ask(node, message, status));
         accept(chosen);
@@ -204,7 +204,7 @@ final class ClusterRecovery {
                     .toCompletableFuture()
                     .join();
         } catch (CompletionException e) {
-            throw new Survivor.Objection(
+            throw new RemainingNode.Objection(
                             new Phrase("{node} has not taken part ({reason})")
                                     .with("node", status.nameOf(node))
                                     .with("reason", Phrase.messageOf(StageFailures.cause(e))),
@@ -230,7 +230,7 @@ final class ClusterRecovery {
         if (request != DESCRIBE || status.observation().own().status().isEmpty()) {
             throw new IllegalStateException("it is starting, or does not know the request");
         }
-        return Survivor.FORMAT.encode(Survivor.of(status, group.get().logEnd()));
+        return RemainingNode.FORMAT.encode(RemainingNode.of(status, group.get().logEnd()));
     }
 
     private void accept(Decision chosen) {

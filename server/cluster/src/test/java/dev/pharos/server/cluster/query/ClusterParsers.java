@@ -21,7 +21,7 @@ import dev.pharos.server.cluster.report.NodeTrouble;
 import dev.pharos.server.fixtures.Parser;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeAddress;
-import dev.pharos.server.spi.client.Stay;
+import dev.pharos.server.spi.client.ListenPeriod;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.cluster.SeedNodes;
@@ -89,7 +89,7 @@ public final class ClusterParsers {
                         .refusingWith(CodecException.class)
                         .refusingWith(FaultException.class),
                 queries(),
-                stays(),
+                periods(),
                 records(),
                 Parser.ofChecksummedFile("cluster-state", file, ClusterStateFile::open));
     }
@@ -122,25 +122,25 @@ public final class ClusterParsers {
         return CodecParsers.ofFields("client-query", readers, samples);
     }
 
-    private static Parser stays() {
+    private static Parser periods() {
         ConfigKey key = new ConfigKey(Namespace.PUBLIC, "g", "a");
-        var stay =
-                new Stay(
+        var period =
+                new ListenPeriod(
                         key,
-                        new Stay.Client("127.0.0.1", "shop"),
+                        new ListenPeriod.Client("127.0.0.1", "shop"),
                         "grpc 127.0.0.1",
-                        new Stay.Content("md5", "beta", 1),
-                        Stay.Start.CHANGED,
+                        new ListenPeriod.Content("md5", "beta", 1),
+                        ListenPeriod.Start.CHANGED,
                         2,
-                        Stay.End.LEFT,
+                        ListenPeriod.End.LEFT,
                         3);
-        var filter = new Stay.Filter(List.of(key), List.of("127.0.0.1"));
-        var report = new Stay.Report(5, 4, 3, List.of(stay), List.of(stay.route()));
-        var query = PeerStays.STAYS;
+        var filter = new ListenPeriod.Filter(List.of(key), List.of("127.0.0.1"));
+        var report = new ListenPeriod.Report(5, 4, 3, List.of(period), List.of(period.route()));
+        var query = PeerListenPeriods.LISTEN_PERIODS;
         assertThat(query.answer().read(new ByteReader(query.answer().encode(report))))
                 .isEqualTo(report);
         return CodecParsers.ofFields(
-                "stays",
+                "listen periods",
                 List.of(query.question()::read, query.answer()::read),
                 List.of(
                         out -> query.question().write(out, filter),

@@ -24,7 +24,7 @@ import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.cluster.query.ClusterClients;
 import dev.pharos.server.cluster.query.PeerInstanceRecords;
-import dev.pharos.server.cluster.query.PeerStays;
+import dev.pharos.server.cluster.query.PeerListenPeriods;
 import dev.pharos.server.cluster.query.PeerUnconfirmed;
 import dev.pharos.server.diagnosis.ClusterDiagnosis;
 import dev.pharos.server.healthcheck.SocketProber;
@@ -54,7 +54,7 @@ import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.client.ClientDirectory.NodeResources;
-import dev.pharos.server.spi.client.Stay;
+import dev.pharos.server.spi.client.ListenPeriod;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.MemberHealth;
@@ -166,12 +166,12 @@ final class WebConsole {
 
     private static EffectService effects(NodeCore node) {
         ConfigService configs = node.services().configs();
-        Function<Stay.Filter, CompletionStage<Stay.Report>> here =
+        Function<ListenPeriod.Filter, CompletionStage<ListenPeriod.Report>> here =
                 filter ->
                         CompletableFuture.supplyAsync(
-                                () -> configs.stays().report(filter), node.runtime().tasks());
-        Optional<Stay.Peers> peers =
-                node.cluster().map(cluster -> PeerStays.open(cluster.network(), here));
+                                () -> configs.periods().report(filter), node.runtime().tasks());
+        Optional<ListenPeriod.Peers> peers =
+                node.cluster().map(cluster -> PeerListenPeriods.open(cluster.network(), here));
         return new EffectService(
                 node.runtime(),
                 configs,

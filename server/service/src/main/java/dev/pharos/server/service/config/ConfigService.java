@@ -22,7 +22,7 @@ import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.InternalConfigs;
-import dev.pharos.server.service.config.stay.StayLog;
+import dev.pharos.server.service.config.listen.ListenLog;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Deadline;
 import dev.pharos.server.spi.StageFailures;
@@ -57,7 +57,7 @@ public final class ConfigService {
     private final ConfigListenService listeners;
     private final ConfigHistoryService history;
     private final SearchCache searches;
-    private final StayLog stays;
+    private final ListenLog periods;
 
     public ConfigService(ConfigEditor editor, PushDispatcher dispatcher, Holds holds) {
 
@@ -68,7 +68,7 @@ public final class ConfigService {
         this.listeners = new ConfigListenService(log, stateMachine, dispatcher, holds);
         this.history = new ConfigHistoryService(editor.runtime(), log, stateMachine);
         this.searches = new SearchCache(stateMachine);
-        this.stays = new StayLog(editor.runtime(), stateMachine, this::mayRead);
+        this.periods = new ListenLog(editor.runtime(), stateMachine, this::mayRead);
     }
 
     /** Returns the maximum size of a content, in bytes of UTF-8. */
@@ -84,8 +84,8 @@ public final class ConfigService {
         return history;
     }
 
-    public StayLog stays() {
-        return stays;
+    public ListenLog periods() {
+        return periods;
     }
 
     public ConfigEditor editor() {

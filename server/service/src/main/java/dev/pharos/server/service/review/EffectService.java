@@ -7,7 +7,7 @@ import dev.pharos.server.service.review.Receivers.Loss;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
-import dev.pharos.server.spi.client.Stay;
+import dev.pharos.server.spi.client.ListenPeriod;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.NodeAnswer;
 import java.time.Duration;
@@ -29,13 +29,13 @@ import java.util.function.Supplier;
  * <p>Errors are reported as in {@link ConfigService}. An unreachable node never causes a failure.
  * The class is thread-safe, and blocks the caller.
  *
- * @param peers asks any node for its stays, including this node
+ * @param peers asks any node for its periods, including this node
  */
 public record EffectService(
         NodeRuntime runtime,
         ConfigService configs,
         Supplier<ClusterView.Cluster> cluster,
-        Stay.Peers peers) {
+        ListenPeriod.Peers peers) {
     private static final int NAMED_MAX = 20;
     private static final int VERSIONS_MAX = 100;
 
@@ -60,12 +60,12 @@ public record EffectService(
             boolean replaced,
             boolean withProxy) {
         static Departure of(Loss loss) {
-            Stay stay = loss.stay();
+            ListenPeriod period = loss.period();
             return new Departure(
-                    stay.client().ip(),
-                    stay.client().app(),
-                    stay.fromMillis(),
-                    stay.length().toMillis(),
+                    period.client().ip(),
+                    period.client().app(),
+                    period.fromMillis(),
+                    period.length().toMillis(),
                     loss.restarts(),
                     loss.isReplaced(),
                     loss.isWithProxy());
@@ -81,8 +81,8 @@ public record EffectService(
      * @param departures the first 20 disconnected receivers, beginning with the missing receivers
      */
     public record Effect(int receivers, int disconnected, int missing, List<Departure> departures) {
-        static Effect of(Receivers all, Predicate<Stay.Content> contents, Duration within) {
-            List<Stay> receivers = all.of(contents);
+        static Effect of(Receivers all, Predicate<ListenPeriod.Content> contents, Duration within) {
+            List<ListenPeriod> receivers = all.of(contents);
             List<Loss> losses = all.losses(receivers, within);
             return new Effect(
                     receivers.size(),
@@ -135,27 +135,27 @@ public record EffectService(
         }
     }
 
-    /** The stays of all nodes, on the wall clock of this node. */
+    /** The periods of all nodes, on the wall clock of this node. */
     record Survey(
-            Map<ConfigKey, List<Stay>> stays,
+            Map<ConfigKey, List<ListenPeriod>> periods,
             long sinceMillis,
             long graySinceMillis,
             Set<String> workingRoutes,
             List<String> silentNodes) {
         Receivers of(ConfigKey key) {
-            return new Receivers(stays.getOrDefault(key, List.of()), sinceMillis, workingRoutes);
+            return new Receivers(periods.getOrDefault(key, List.of()), sinceMillis, workingRoutes);
         }
 
         /** Returns the effect of a running gray release, however late its clients have left. */
         Effect of(ConfigKey key, GrayRelease gray) {
             var all =
                     new Receivers(
-                            stays.getOrDefault(key, List.of()), graySinceMillis, workingRoutes);
+                            periods.getOrDefault(key, List.of()), graySinceMillis, workingRoutes);
             return Effect.of(all, content -> isOf(gray, content), ChronoUnit.FOREVER.getDuration());
         }
     }
 
-    static boolean isOf(GrayRelease gray, Stay.Content content) {
+    static boolean isOf(GrayRelease gray, ListenPeriod.Content content) {
         return content.gray().equals(gray.rule().name())
                 && content.md5().equals(gray.content().md5());
     }
@@ -183,9 +183,9 @@ public record EffectService(
         if (ips.isEmpty()) {
             return new Suspects(List.of(), List.of());
         }
-        Survey survey = survey(new Stay.Filter(List.of(), ips));
+        Survey survey = survey(new ListenPeriod.Filter(List.of(), ips));
         List<Suspect> found = new ArrayList<>();
-        for (ConfigKey key : survey.stays().keySet()) {
+        for (ConfigKey key : survey.periods().keySet()) {
             if (configs.mayRead(caller, key)) {
                 Receivers all = survey.of(key);
                 all.losses(all.of(_ -> true), Receivers.SOON)
@@ -196,27 +196,30 @@ public record EffectService(
     }
 
     Survey survey(List<ConfigKey> keys) {
-        return survey(new Stay.Filter(keys, List.of()));
+        return survey(new ListenPeriod.Filter(keys, List.of()));
     }
 
-    private Survey survey(Stay.Filter filter) {
+    private Survey survey(ListenPeriod.Filter filter) {
         long askedMillis = runtime.millis();
-        List<NodeAnswer<Stay.Report>> answers =
+        List<NodeAnswer<ListenPeriod.Report>> answers =
                 StageFailures.await(
                         NodeAnswer.askAll(cluster.get(), node -> peers.ask(node, filter)));
-        Map<ConfigKey, List<Stay>> stays = new TreeMap<>();
+        Map<ConfigKey, List<ListenPeriod>> periods = new TreeMap<>();
         Set<String> routes = new HashSet<>();
         long sinceMillis = 0;
         long graySinceMillis = 0;
-        for (Stay.Report report : answers.stream().flatMap(one -> one.value().stream()).toList()) {
+        for (ListenPeriod.Report report :
+                answers.stream().flatMap(one -> one.value().stream()).toList()) {
             long shift = askedMillis - report.nowMillis();
             sinceMillis = Math.max(sinceMillis, report.sinceMillis() + shift);
             graySinceMillis = Math.max(graySinceMillis, report.graySinceMillis() + shift);
             routes.addAll(report.workingRoutes());
-            for (Stay stay : report.stays()) {
-                stays.computeIfAbsent(stay.key(), _ -> new ArrayList<>()).add(stay.shifted(shift));
+            for (ListenPeriod period : report.periods()) {
+                periods.computeIfAbsent(period.key(), _ -> new ArrayList<>())
+                        .add(period.shifted(shift));
             }
         }
-        return new Survey(stays, sinceMillis, graySinceMillis, routes, NodeAnswer.silent(answers));
+        return new Survey(
+                periods, sinceMillis, graySinceMillis, routes, NodeAnswer.silent(answers));
     }
 }

@@ -6,9 +6,9 @@ import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
-import dev.pharos.server.service.config.stay.StayLog;
+import dev.pharos.server.service.config.listen.ListenLog;
 import dev.pharos.server.spi.RepeatingTimer;
-import dev.pharos.server.spi.client.Stay;
+import dev.pharos.server.spi.client.ListenPeriod;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.finding.Findings.Finding;
@@ -40,7 +40,7 @@ public final class LostReceiversCheck {
     private static final Duration GRACE = Duration.ofSeconds(30);
 
     /** How long a finding lasts. Returning clients must be recorded during all of this time. */
-    private static final Duration REPORTED = StayLog.FOLLOWED.minus(StayLog.RECEIVED_WITHIN);
+    private static final Duration REPORTED = ListenLog.FOLLOWED.minus(ListenLog.RECEIVED_WITHIN);
 
     /** One client that stops is an everyday event. */
     private static final int LOST_MIN = 2;
@@ -55,7 +55,7 @@ public final class LostReceiversCheck {
     private static final Phrase PLACE = new Phrase("configurations");
 
     private record Harm(
-            ConfigKey key, Optional<GrayRelease> gray, int receivers, List<Stay> lost) {}
+            ConfigKey key, Optional<GrayRelease> gray, int receivers, List<ListenPeriod> lost) {}
 
     private final EffectService effects;
     private final ConfigStateMachine configs;
@@ -77,7 +77,7 @@ public final class LostReceiversCheck {
 
     private void run() {
         Map<ConfigKey, Integer> left =
-                effects.configs().stays().leftWithin(Receivers.SOON.plus(GRACE), Receivers.SOON);
+                effects.configs().periods().leftWithin(Receivers.SOON.plus(GRACE), Receivers.SOON);
         Stream<ConfigKey> mostLeftFirst =
                 left.keySet().stream()
                         .sorted(
@@ -112,7 +112,7 @@ public final class LostReceiversCheck {
     /** Returns whether the harmful content is still published, and the harm is still recent. */
     private boolean isCurrent(Harm harm) {
         Optional<ConfigView> view = configs.view(harm.key());
-        Stay last = harm.lost().getLast();
+        ListenPeriod last = harm.lost().getLast();
         boolean isPublished =
                 harm.gray().isEmpty()
                         ? mainMd5(view).equals(last.content().md5())
@@ -135,7 +135,7 @@ public final class LostReceiversCheck {
         Optional<Harm> main =
                 all.contents().stream()
                         .filter(one -> one.gray().isEmpty() && one.md5().equals(md5))
-                        .max(Comparator.comparingLong(Stay.Content::publishedMillis))
+                        .max(Comparator.comparingLong(ListenPeriod.Content::publishedMillis))
                         .flatMap(content -> harm(key, Optional.empty(), all, content::equals));
         Stream<Harm> grays =
                 view.stream()
@@ -155,14 +155,16 @@ public final class LostReceiversCheck {
             ConfigKey key,
             Optional<GrayRelease> gray,
             Receivers all,
-            Predicate<Stay.Content> contents) {
+            Predicate<ListenPeriod.Content> contents) {
         long nowMillis = effects.runtime().millis();
-        List<Stay> receivers =
-                all.of(contents).stream().filter(one -> one.start() == Stay.Start.CHANGED).toList();
-        List<Stay> lost =
+        List<ListenPeriod> receivers =
+                all.of(contents).stream()
+                        .filter(one -> one.start() == ListenPeriod.Start.CHANGED)
+                        .toList();
+        List<ListenPeriod> lost =
                 all.losses(receivers, Receivers.SOON, gray.isPresent()).stream()
                         .filter(one -> !one.isReplaced() && !one.isWithProxy())
-                        .map(Receivers.Loss::stay)
+                        .map(Receivers.Loss::period)
                         .filter(one -> nowMillis - one.untilMillis() >= GRACE.toMillis())
                         .filter(one -> nowMillis - one.fromMillis() < REPORTED.toMillis())
                         .toList();
@@ -177,7 +179,7 @@ public final class LostReceiversCheck {
             return;
         }
         Harm first = harms.getFirst();
-        Stay example = first.lost().getFirst();
+        ListenPeriod example = first.lost().getFirst();
         Finding counted =
                 kind.at(place)
                         .with("lost", first.lost().size())

@@ -1,6 +1,6 @@
 package dev.pharos.server.service.review;
 
-import dev.pharos.server.spi.client.Stay;
+import dev.pharos.server.spi.client.ListenPeriod;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Joins the stays of all nodes for one configuration, and tells what has become of the clients that
- * received a content. All times are on one clock.
+ * Joins the periods of all nodes for one configuration, and tells what has become of the clients
+ * that received a content. All times are on one clock.
  */
 final class Receivers {
     /** A client that leaves within this time after it has got a content may have died of it. */
@@ -33,78 +33,85 @@ final class Receivers {
      * @param isReplaced whether a new client of the same application runs in its place
      * @param isWithProxy whether all clients of its proxy have left at the same time
      */
-    record Loss(Stay stay, int restarts, boolean isReplaced, boolean isWithProxy) {}
+    record Loss(ListenPeriod period, int restarts, boolean isReplaced, boolean isWithProxy) {}
 
-    /** The first stay of each client with a content, extended over the reconnects of the client. */
-    private final List<Stay> lives = new ArrayList<>();
+    /**
+     * The first period of each client with a content, extended over the reconnects of the client.
+     */
+    private final List<ListenPeriod> lives = new ArrayList<>();
 
     private final long sinceMillis;
     private final Set<String> workingRoutes;
 
     /**
-     * Joins the stays.
+     * Joins the periods.
      *
      * @param sinceMillis the time before which a node may have forgotten a reconnect
      */
-    Receivers(List<Stay> stays, long sinceMillis, Set<String> workingRoutes) {
+    Receivers(List<ListenPeriod> periods, long sinceMillis, Set<String> workingRoutes) {
         this.sinceMillis = sinceMillis;
         this.workingRoutes = workingRoutes;
-        stays.stream()
+        periods.stream()
                 .collect(Collectors.groupingBy(Receivers::identity))
                 .values()
                 .forEach(this::join);
         lives.sort(
-                Comparator.comparingLong(Stay::fromMillis).thenComparing(one -> one.client().ip()));
+                Comparator.comparingLong(ListenPeriod::fromMillis)
+                        .thenComparing(one -> one.client().ip()));
     }
 
     /**
-     * Extends each ended stay by a reconnect of the same client. Each reconnect is used once, and
+     * Extends each ended period by a reconnect of the same client. Each reconnect is used once, and
      * the reconnect that ends last is used first.
      */
-    private void join(List<Stay> ofClient) {
-        Comparator<Stay> lastEndFirst = Comparator.comparingLong(Stay::untilMillis).reversed();
-        Deque<Stay> reconnects =
+    private void join(List<ListenPeriod> ofClient) {
+        Comparator<ListenPeriod> lastEndFirst =
+                Comparator.comparingLong(ListenPeriod::untilMillis).reversed();
+        Deque<ListenPeriod> reconnects =
                 ofClient.stream()
-                        .filter(one -> one.start() == Stay.Start.CONTINUED)
+                        .filter(one -> one.start() == ListenPeriod.Start.CONTINUED)
                         .sorted(lastEndFirst)
                         .collect(Collectors.toCollection(ArrayDeque::new));
         if (reconnects.size() == ofClient.size()) {
-            // No node has seen the start, which some SDKs do not mark. Each open stay is one
+            // No node has seen the start, which some SDKs do not mark. Each open period is one
             // client.
-            Stay first = Collections.min(ofClient, Comparator.comparingLong(Stay::fromMillis));
+            ListenPeriod first =
+                    Collections.min(ofClient, Comparator.comparingLong(ListenPeriod::fromMillis));
             lives.add(first.continuedBy(reconnects.remove()));
-            reconnects.stream().filter(one -> one.end() == Stay.End.OPEN).forEach(lives::add);
+            reconnects.stream()
+                    .filter(one -> one.end() == ListenPeriod.End.OPEN)
+                    .forEach(lives::add);
             return;
         }
-        for (Stay stay : ofClient.stream().sorted(lastEndFirst).toList()) {
-            if (stay.start() != Stay.Start.CONTINUED) {
-                Stay next = reconnects.peek();
+        for (ListenPeriod period : ofClient.stream().sorted(lastEndFirst).toList()) {
+            if (period.start() != ListenPeriod.Start.CONTINUED) {
+                ListenPeriod next = reconnects.peek();
                 boolean continues =
-                        stay.end() != Stay.End.OPEN
+                        period.end() != ListenPeriod.End.OPEN
                                 && next != null
-                                && next.untilMillis() >= stay.untilMillis();
-                lives.add(continues ? stay.continuedBy(reconnects.remove()) : stay);
+                                && next.untilMillis() >= period.untilMillis();
+                lives.add(continues ? period.continuedBy(reconnects.remove()) : period);
             }
         }
     }
 
     /** Returns the contents that have receivers, oldest first. */
-    List<Stay.Content> contents() {
-        return of(_ -> true).stream().map(Stay::content).distinct().toList();
+    List<ListenPeriod.Content> contents() {
+        return of(_ -> true).stream().map(ListenPeriod::content).distinct().toList();
     }
 
     /**
      * Returns the receivers of some contents, oldest first. A starting client counts only for a
      * gray release, and its restarts in a crash loop count as one receiver.
      */
-    List<Stay> of(Predicate<Stay.Content> contents) {
+    List<ListenPeriod> of(Predicate<ListenPeriod.Content> contents) {
         Set<List<Object>> gone = new HashSet<>();
-        List<Stay> found = new ArrayList<>();
-        for (Stay life : lives) {
+        List<ListenPeriod> found = new ArrayList<>();
+        for (ListenPeriod life : lives) {
             if (contents.test(life.content())) {
                 List<Object> identity = identity(life);
                 boolean isRestart = gone.contains(identity) && life.length().compareTo(SOON) < 0;
-                if (life.start() == Stay.Start.CHANGED
+                if (life.start() == ListenPeriod.Start.CHANGED
                         || (!life.content().gray().isEmpty() && !isRestart)) {
                     found.add(life);
                     if (life.hasLeft()) {
@@ -116,12 +123,12 @@ final class Receivers {
         return found;
     }
 
-    private static List<Object> identity(Stay stay) {
-        return List.of(stay.client(), stay.content().md5());
+    private static List<Object> identity(ListenPeriod period) {
+        return List.of(period.client(), period.content().md5());
     }
 
     /** Returns the receivers that have left within a time after they got the content. */
-    List<Loss> losses(List<Stay> receivers, Duration within) {
+    List<Loss> losses(List<ListenPeriod> receivers, Duration within) {
         return losses(receivers, within, false);
     }
 
@@ -132,22 +139,22 @@ final class Receivers {
      *     content is a replacement too. A gray release may not select the addresses of a new
      *     deployment.
      */
-    List<Loss> losses(List<Stay> receivers, Duration within, boolean acceptsOtherContent) {
-        List<Stay> starts =
-                lives.stream().filter(one -> one.start() != Stay.Start.CHANGED).toList();
+    List<Loss> losses(List<ListenPeriod> receivers, Duration within, boolean acceptsOtherContent) {
+        List<ListenPeriod> starts =
+                lives.stream().filter(one -> one.start() != ListenPeriod.Start.CHANGED).toList();
         Map<List<Object>, Integer> restarts = new HashMap<>();
         Map<String, Long> lastDeathByApp = new HashMap<>();
         Map<String, Long> lastDeathByRoute = new HashMap<>();
         Set<String> md5s =
                 receivers.stream().map(one -> one.content().md5()).collect(Collectors.toSet());
-        for (Stay start : starts) {
+        for (ListenPeriod start : starts) {
             if (hasDiedSoon(start) && md5s.contains(start.content().md5())) {
                 restarts.merge(identity(start), 1, Integer::sum);
                 lastDeathByApp.merge(start.client().app(), start.untilMillis(), Math::max);
                 lastDeathByRoute.merge(start.route(), start.fromMillis(), Math::max);
             }
         }
-        Map<String, List<Stay>> replacements =
+        Map<String, List<ListenPeriod>> replacements =
                 starts.stream()
                         .filter(one -> isRunning(one, lastDeathByApp))
                         .collect(
@@ -157,15 +164,15 @@ final class Receivers {
         Set<String> failedProxies = failedProxies();
         List<Loss> losses = new ArrayList<>();
         // Later receivers choose first, because fewer clients have started after them.
-        for (Stay one : receivers.reversed()) {
+        for (ListenPeriod one : receivers.reversed()) {
             if (one.hasLeftWithin(within) && one.untilMillis() >= sinceMillis) {
-                int own = one.start() == Stay.Start.STARTED && hasDiedSoon(one) ? 1 : 0;
+                int own = one.start() == ListenPeriod.Start.STARTED && hasDiedSoon(one) ? 1 : 0;
                 boolean isWithProxy =
-                        one.end() != Stay.End.LEFT
+                        one.end() != ListenPeriod.End.LEFT
                                 && failedProxies.contains(one.route())
                                 && lastDeathByRoute.getOrDefault(one.route(), Long.MIN_VALUE)
                                         <= one.untilMillis();
-                List<Stay> candidates = replacements.get(one.client().app());
+                List<ListenPeriod> candidates = replacements.get(one.client().app());
                 losses.add(
                         new Loss(
                                 one,
@@ -184,10 +191,10 @@ final class Receivers {
     private Set<String> failedProxies() {
         Map<String, String> firstIps = new HashMap<>();
         Set<String> failed = new HashSet<>();
-        for (Stay life : lives) {
+        for (ListenPeriod life : lives) {
             String ip = life.client().ip();
-            if (life.end() == Stay.End.LEFT_WITH_ROUTE
-                    || (life.end() == Stay.End.LEFT_ALONE
+            if (life.end() == ListenPeriod.End.LEFT_WITH_ROUTE
+                    || (life.end() == ListenPeriod.End.LEFT_ALONE
                             && !firstIps.computeIfAbsent(life.route(), _ -> ip).equals(ip))) {
                 failed.add(life.route());
             }
@@ -196,12 +203,12 @@ final class Receivers {
         return failed;
     }
 
-    private static boolean hasDiedSoon(Stay stay) {
-        return stay.hasLeft() && stay.length().compareTo(SOON) < 0;
+    private static boolean hasDiedSoon(ListenPeriod period) {
+        return period.hasLeft() && period.length().compareTo(SOON) < 0;
     }
 
     /** In a crash loop, a client runs for a moment after each start, which must not count. */
-    private static boolean isRunning(Stay start, Map<String, Long> lastDeathByApp) {
+    private static boolean isRunning(ListenPeriod start, Map<String, Long> lastDeathByApp) {
         boolean isLooping =
                 lastDeathByApp.getOrDefault(start.client().app(), Long.MIN_VALUE)
                         > start.fromMillis() - LOOP_PAUSE_MAX.toMillis();
@@ -210,15 +217,15 @@ final class Receivers {
 
     /** Removes a client that has started after the receiver got the content. */
     private static boolean takeReplacement(
-            Stay lost, List<Stay> oldestFirst, boolean acceptsOtherContent) {
+            ListenPeriod lost, List<ListenPeriod> oldestFirst, boolean acceptsOtherContent) {
         for (int i = oldestFirst.size() - 1; i >= 0; i--) {
-            Stay start = oldestFirst.get(i);
+            ListenPeriod start = oldestFirst.get(i);
             if (start.fromMillis() < lost.fromMillis()) {
                 break;
             }
             boolean isOutsideGray =
                     acceptsOtherContent
-                            && start.start() == Stay.Start.STARTED
+                            && start.start() == ListenPeriod.Start.STARTED
                             && !start.client().equals(lost.client());
             if (!start.equals(lost)
                     && (isOutsideGray || start.content().md5().equals(lost.content().md5()))) {

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.server.service.config.edit.ConfigEdit;
-import dev.pharos.server.service.config.stay.Visit;
-import dev.pharos.server.service.config.stay.Visit.Ending;
+import dev.pharos.server.service.config.listen.ListenSession;
+import dev.pharos.server.service.config.listen.ListenSession.Ending;
 import dev.pharos.server.service.review.EffectService.Departure;
 import dev.pharos.server.service.review.Fleet.App;
-import dev.pharos.server.spi.client.Stay;
+import dev.pharos.server.spi.client.ListenPeriod;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.time.Instant;
@@ -186,7 +186,7 @@ final class EffectTest {
     @Test
     void reportsDeathsBehindAProxyThatStillServesAnotherNode() {
         List<App> apps = behindProxy(false);
-        fleet.stays(2).open(new Subscriber("1_ip_1", "10.0.5.5", 1, "", "mail"), "10.1.1.1");
+        fleet.periods(2).open(new Subscriber("1_ip_1", "10.0.5.5", 1, "", "mail"), "10.1.1.1");
         fleet.publish("bad");
         apps.forEach(App::die);
 
@@ -385,7 +385,10 @@ final class EffectTest {
         fleet.start(3, true).forEach(App::die);
         fleet.pass(60);
 
-        assertThat(fleet.stays(0).report(new Stay.Filter(List.of(KEY), List.of())).stays())
+        assertThat(
+                        fleet.periods(0)
+                                .report(new ListenPeriod.Filter(List.of(KEY), List.of()))
+                                .periods())
                 .isEmpty();
         assertThat(fleet.questions).hasValue(0);
     }
@@ -443,7 +446,7 @@ final class EffectTest {
         fleet.publish("new");
         for (App app : apps.subList(6, 10)) {
             if (reconnectsFirst) {
-                app.leave(Visit.Ending.REDIRECTED);
+                app.leave(ListenSession.Ending.REDIRECTED);
                 fleet.pass(1);
                 app.reconnect(1);
             }
@@ -455,14 +458,17 @@ final class EffectTest {
     }
 
     @Test
-    void forgetsTheOldestStaysWithoutBlamingAChange() {
+    void forgetsTheOldestPeriodsWithoutBlamingAChange() {
         List<App> apps = fleet.start(2, false);
         fleet.publish("fine");
         apps.forEach(App::die);
         apps.forEach(app -> app.reconnect(2));
         flood(2, 21_000, "md5");
 
-        assertThat(fleet.stays(2).report(new Stay.Filter(List.of(KEY), List.of())).stays())
+        assertThat(
+                        fleet.periods(2)
+                                .report(new ListenPeriod.Filter(List.of(KEY), List.of()))
+                                .periods())
                 .hasSize(20_000);
         assertThat(fleet.newest().disconnected()).isZero();
     }
@@ -498,7 +504,7 @@ final class EffectTest {
     }
 
     @Test
-    void keepsTheEvidenceAboutAGrayReleaseWhenOtherStaysFillTheLog() {
+    void keepsTheEvidenceAboutAGrayReleaseWhenOtherPeriodsFillTheLog() {
         List<App> apps = fleet.start(3, false);
         fleet.publishGray("bad", "10.0.0.1,10.0.0.2,10.0.0.3");
         apps.get(0).die();
@@ -515,27 +521,30 @@ final class EffectTest {
     }
 
     @Test
-    void limitsTheStaysOfGrayReleasesWithoutBlamingTheRelease() {
+    void limitsThePeriodsOfGrayReleasesWithoutBlamingTheRelease() {
         App canary = fleet.start(1, false).getFirst();
         fleet.publishGray("fine", canary.ip);
         canary.die();
         canary.reconnect(2);
         flood(2, 26_000, ConfigContent.of("fine", "", "").md5());
 
-        assertThat(fleet.stays(2).report(new Stay.Filter(List.of(KEY), List.of())).stays())
+        assertThat(
+                        fleet.periods(2)
+                                .report(new ListenPeriod.Filter(List.of(KEY), List.of()))
+                                .periods())
                 .hasSize(25_000);
         assertThat(fleet.gray().disconnected()).isZero();
     }
 
     private void flood(int node, int count, String md5) {
         for (int i = 0; i < count; i++) {
-            Visit visit =
-                    fleet.stays(node)
+            ListenSession session =
+                    fleet.periods(node)
                             .open(
                                     new Subscriber("poll-1", "10.2.0.1", 1, "", "app" + i),
                                     "10.2.0.1");
-            visit.polls(CALLER, KEY, md5, false);
-            visit.end(Ending.ANSWERED);
+            session.polls(CALLER, KEY, md5, false);
+            session.end(Ending.ANSWERED);
         }
     }
 }

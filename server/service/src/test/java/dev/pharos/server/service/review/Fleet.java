@@ -29,13 +29,13 @@ import dev.pharos.server.service.config.edit.ConfigEditor;
 import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.edit.WriteGuard;
-import dev.pharos.server.service.config.stay.StayLog;
-import dev.pharos.server.service.config.stay.Visit;
+import dev.pharos.server.service.config.listen.ListenLog;
+import dev.pharos.server.service.config.listen.ListenSession;
 import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeAddress;
-import dev.pharos.server.spi.client.Stay;
+import dev.pharos.server.spi.client.ListenPeriod;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.PeerLiveness;
@@ -153,25 +153,25 @@ final class Fleet {
     }
 
     /** Answers with the times of a clock that differs on each node. */
-    private CompletionStage<Stay.Report> ask(NodeId id, Stay.Filter filter) {
+    private CompletionStage<ListenPeriod.Report> ask(NodeId id, ListenPeriod.Filter filter) {
         int node = Integer.parseInt(id.value().substring(1));
         questions.incrementAndGet();
         if (silent.contains(node)) {
             return CompletableFuture.failedStage(new TimeoutException());
         }
-        Stay.Report own = stays(node).report(filter);
+        ListenPeriod.Report own = periods(node).report(filter);
         long ahead = node * 7_000_000L;
         return CompletableFuture.completedStage(
-                new Stay.Report(
+                new ListenPeriod.Report(
                         own.nowMillis() + ahead,
                         own.sinceMillis() + ahead,
                         own.graySinceMillis() + ahead,
-                        own.stays().stream().map(one -> one.shifted(ahead)).toList(),
+                        own.periods().stream().map(one -> one.shifted(ahead)).toList(),
                         own.workingRoutes()));
     }
 
-    StayLog stays(int node) {
-        return nodes.get(node).stays();
+    ListenLog periods(int node) {
+        return nodes.get(node).periods();
     }
 
     void restart(int node) {
@@ -243,13 +243,13 @@ final class Fleet {
                 .toList();
     }
 
-    /** An application that calls the visits as the gRPC or the long-polling protocol does. */
+    /** An application that calls the sessions as the gRPC or the long-polling protocol does. */
     final class App {
         final String ip;
         private final boolean polls;
         private String socketIp;
         private int node;
-        private Visit visit;
+        private ListenSession session;
         private String md5 = "";
         private boolean isRunning;
 
@@ -269,11 +269,11 @@ final class Fleet {
             open(at);
             md5 = dueMd5();
             if (polls) {
-                visit.polls(CALLER, KEY, md5, true);
+                session.polls(CALLER, KEY, md5, true);
                 pollAt(at);
             } else {
-                visit.fetched(KEY, due(), Optional.empty());
-                visit.listens(CALLER, KEY, md5);
+                session.fetched(KEY, due(), Optional.empty());
+                session.listens(CALLER, KEY, md5);
             }
             return this;
         }
@@ -287,9 +287,9 @@ final class Fleet {
         void reconnect(int at) {
             open(at);
             if (polls) {
-                visit.polls(CALLER, KEY, md5, false);
+                session.polls(CALLER, KEY, md5, false);
             } else {
-                visit.listens(CALLER, KEY, md5);
+                session.listens(CALLER, KEY, md5);
             }
             if (!md5.equals(dueMd5())) {
                 notifyOfChange();
@@ -298,36 +298,36 @@ final class Fleet {
 
         /** Ends the waiting poll without a change, and sends the next poll. */
         void pollAt(int at) {
-            visit.end(Visit.Ending.ANSWERED);
+            session.end(ListenSession.Ending.ANSWERED);
             reconnect(at);
         }
 
-        void leave(Visit.Ending how) {
+        void leave(ListenSession.Ending how) {
             isRunning = false;
-            visit.end(how);
+            session.end(how);
         }
 
         void die() {
-            leave(Visit.Ending.CLOSED);
+            leave(ListenSession.Ending.CLOSED);
         }
 
         private void notifyOfChange() {
             String before = md5;
             md5 = dueMd5();
             if (polls) {
-                visit.told(KEY, ConfigReader.at(ip), before, false);
+                session.told(KEY, ConfigReader.at(ip), before, false);
                 pollAt(node);
             } else {
-                visit.notified();
-                visit.fetched(KEY, due(), Optional.of(before));
+                session.notified();
+                session.fetched(KEY, due(), Optional.of(before));
             }
         }
 
         private void open(int at) {
             node = at;
             isRunning = true;
-            visit =
-                    stays(at)
+            session =
+                    periods(at)
                             .open(
                                     new Subscriber(polls ? "poll-1" : "1_ip_1", ip, 1, "", "shop"),
                                     socketIp);

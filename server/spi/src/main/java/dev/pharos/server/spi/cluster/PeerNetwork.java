@@ -35,7 +35,7 @@ public interface PeerNetwork {
         LOCKS(14),
         DATABASE_REVISION(15),
         CLIENT_CACHES(16),
-        STAYS(17),
+        LISTEN_PERIODS(17),
         STORE_BEGINNING(19),
         /** The recovery of a cluster that has lost its majority. */
         RECOVERY(20);

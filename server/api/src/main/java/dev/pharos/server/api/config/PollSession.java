@@ -2,7 +2,7 @@ package dev.pharos.server.api.config;
 
 import dev.pharos.core.config.ConfigReader;
 import dev.pharos.server.service.config.ListenedConfig;
-import dev.pharos.server.service.config.stay.Visit;
+import dev.pharos.server.service.config.listen.ListenSession;
 import dev.pharos.server.spi.Caller;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -12,21 +12,21 @@ import java.util.concurrent.CompletionStage;
  *
  * @param isFirst whether the client asks for an answer at once, as a starting Java client does
  */
-record PollVisit(Visit visit, ConfigReader reader, boolean isFirst) {
-    /** Records the configurations of the poll. The visit ends at the latest with the response. */
+record PollSession(ListenSession session, ConfigReader reader, boolean isFirst) {
+    /** Records the configurations of the poll. The session ends at the latest with the response. */
     void begin(Caller caller, List<ListenedConfig> lines, CompletionStage<?> response) {
-        var _ = response.whenComplete((_, _) -> visit.end(Visit.Ending.ANSWERED));
-        lines.forEach(line -> visit.polls(caller, line.key(), line.md5(), isFirst));
+        var _ = response.whenComplete((_, _) -> session.end(ListenSession.Ending.ANSWERED));
+        lines.forEach(line -> session.polls(caller, line.key(), line.md5(), isFirst));
     }
 
     /** Call this before the answer is sent, because the next poll may arrive at once. */
     void answer(List<ListenedConfig> changed) {
-        changed.forEach(line -> visit.told(line.key(), reader, line.md5(), isFirst));
-        visit.end(Visit.Ending.ANSWERED);
+        changed.forEach(line -> session.told(line.key(), reader, line.md5(), isFirst));
+        session.end(ListenSession.Ending.ANSWERED);
     }
 
     /** Records that the client has closed its connection while the poll was waiting. */
     void close() {
-        visit.end(Visit.Ending.CLOSED);
+        session.end(ListenSession.Ending.CLOSED);
     }
 }

@@ -1,4 +1,4 @@
-package dev.pharos.server.service.config.stay;
+package dev.pharos.server.service.config.listen;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigReader;
@@ -9,7 +9,7 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.client.Stay;
+import dev.pharos.server.spi.client.ListenPeriod;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.time.Duration;
@@ -29,25 +29,25 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the latest {@value #STAYS_MAX} stays of clients at this node. It follows only the
- * configurations that have a gray release or have changed recently, so the requests for all other
- * configurations take no lock.
+ * Remembers the latest {@value #PERIODS_MAX} listen periods of clients at this node. It follows
+ * only the configurations that have a gray release or have changed recently, so the requests for
+ * all other configurations take no lock.
  *
- * <p>The stays of running gray releases outlive that limit, up to {@value #GRAY_STAYS_MAX} of them.
- * Otherwise one large change would erase the evidence against a gray release.
+ * <p>The periods of running gray releases outlive that limit, up to {@value #GRAY_PERIODS_MAX} of
+ * them. Otherwise one large change would erase the evidence against a gray release.
  *
  * <p>The class is thread-safe. Event loops take its lock, so a query only copies references under
  * the lock.
  */
-public final class StayLog {
+public final class ListenLog {
     /** A client that gets a content later than this after its publication is not a receiver. */
     public static final Duration RECEIVED_WITHIN = Duration.ofMinutes(10);
 
     /** How long the clients of a configuration are followed after a change. */
     public static final Duration FOLLOWED = Duration.ofMinutes(40);
 
-    static final int STAYS_MAX = 20_000;
-    static final int GRAY_STAYS_MAX = 5_000;
+    static final int PERIODS_MAX = 20_000;
+    static final int GRAY_PERIODS_MAX = 5_000;
 
     /** The time by which a client's new connection may precede the end of its old connection. */
     private static final long OVERLAP_MILLIS = 5_000;
@@ -56,43 +56,43 @@ public final class StayLog {
 
     private static final class Entry {
         private final Followed config;
-        private final Stay.Content content;
-        private final Stay.Start start;
+        private final ListenPeriod.Content content;
+        private final ListenPeriod.Start start;
         private final long fromMillis;
-        private volatile Visit visit;
+        private volatile ListenSession session;
         private volatile OptionalLong releasedMillis = OptionalLong.empty();
 
         Entry(
                 Followed config,
-                Visit visit,
-                Stay.Content content,
-                Stay.Start start,
+                ListenSession session,
+                ListenPeriod.Content content,
+                ListenPeriod.Start start,
                 long fromMillis) {
             this.config = config;
-            this.visit = visit;
+            this.session = session;
             this.content = content;
             this.start = start;
             this.fromMillis = fromMillis;
         }
     }
 
-    /** The stays for one configuration. */
+    /** The periods for one configuration. */
     private static final class Followed {
         private final ConfigKey key;
         private final Set<Entry> entries = LinkedHashSet.newLinkedHashSet(2);
-        private final Map<Visit, Entry> byVisit = new HashMap<>();
+        private final Map<ListenSession, Entry> bySession = new HashMap<>();
 
-        /** The stays of the long-polling clients that have no poll at this node now. */
-        private final Map<Stay.Client, SequencedSet<Entry>> away = new HashMap<>();
+        /** The periods of the long-polling clients that have no poll at this node now. */
+        private final Map<ListenPeriod.Client, SequencedSet<Entry>> away = new HashMap<>();
 
         Followed(ConfigKey key) {
             this.key = key;
         }
 
         void removeAway(Entry entry) {
-            SequencedSet<Entry> own = away.get(entry.visit.client);
+            SequencedSet<Entry> own = away.get(entry.session.client);
             if (own != null && own.remove(entry) && own.isEmpty()) {
-                away.remove(entry.visit.client);
+                away.remove(entry.session.client);
             }
         }
     }
@@ -103,7 +103,7 @@ public final class StayLog {
     private final Routes routes = new Routes();
     private final Deque<Entry> oldestFirst = new ArrayDeque<>();
 
-    /** The stays of gray releases that are older than all stays in {@link #oldestFirst}. */
+    /** The periods of gray releases that are older than all periods in {@link #oldestFirst}. */
     private final Deque<Entry> keptForGrays = new ArrayDeque<>();
 
     private final Map<ConfigKey, Followed> followed = new HashMap<>();
@@ -111,7 +111,7 @@ public final class StayLog {
     private long graySinceMillis;
     private volatile long lastEndMillis = Long.MIN_VALUE;
 
-    public StayLog(
+    public ListenLog(
             NodeRuntime runtime,
             ConfigStateMachine configs,
             BiPredicate<Caller, ConfigKey> mayRead) {
@@ -122,23 +122,24 @@ public final class StayLog {
         this.graySinceMillis = sinceMillis;
     }
 
-    /** Begins the visit of a gRPC connection or of a long poll, which comes from this address. */
-    public Visit open(Subscriber subscriber, String socketIp) {
+    /** Begins the session of a gRPC connection or of a long poll, which comes from this address. */
+    public ListenSession open(Subscriber subscriber, String socketIp) {
         String app = subscriber.app();
         var client =
-                new Stay.Client(
+                new ListenPeriod.Client(
                         subscriber.ip(), app.substring(0, Math.min(app.length(), APP_LENGTH_MAX)));
         String protocol = subscriber.isGrpc() ? "grpc" : "http";
-        return new Visit(this, client, routes.enter(protocol, socketIp, client, nowMillis()));
+        return new ListenSession(
+                this, client, routes.enter(protocol, socketIp, client, nowMillis()));
     }
 
-    /** Returns the matching stays. */
-    public Stay.Report report(Stay.Filter filter) {
+    /** Returns the matching periods. */
+    public ListenPeriod.Report report(ListenPeriod.Filter filter) {
         Set<ConfigKey> keys = Set.copyOf(filter.keys());
         Set<String> ips = Set.copyOf(filter.ips());
         Copy copy = ips.isEmpty() ? copyOf(keys) : copyAll();
         long nowMillis = nowMillis();
-        return new Stay.Report(
+        return new ListenPeriod.Report(
                 nowMillis,
                 copy.sinceMillis(),
                 copy.graySinceMillis(),
@@ -146,8 +147,8 @@ public final class StayLog {
                         .filter(
                                 one ->
                                         keys.contains(one.config.key)
-                                                || ips.contains(one.visit.client.ip()))
-                        .map(one -> stay(one, nowMillis))
+                                                || ips.contains(one.session.client.ip()))
+                        .map(one -> period(one, nowMillis))
                         .toList(),
                 routes.working(nowMillis));
     }
@@ -171,7 +172,7 @@ public final class StayLog {
 
     /**
      * Counts, for each followed configuration, the clients that left this node during the last
-     * {@code time}, after a stay of at most {@code lengthMax}. Omits a configuration unless most
+     * {@code time}, after a period of at most {@code lengthMax}. Omits a configuration unless most
      * local receivers of a current content have left that early.
      */
     public Map<ConfigKey, Integer> leftWithin(Duration time, Duration lengthMax) {
@@ -180,8 +181,11 @@ public final class StayLog {
         Map<ConfigKey, Integer> counts = new HashMap<>();
         if (lastEndMillis >= earliestMillis) {
             for (Entry entry : copyAll().entries()) {
-                if (entry.visit.ended().filter(end -> end.atMillis() >= earliestMillis).isPresent()
-                        && stay(entry, nowMillis).hasLeftWithin(lengthMax)) {
+                if (entry.session
+                                .ended()
+                                .filter(end -> end.atMillis() >= earliestMillis)
+                                .isPresent()
+                        && period(entry, nowMillis).hasLeftWithin(lengthMax)) {
                     counts.merge(entry.config.key, 1, Integer::sum);
                 }
             }
@@ -192,24 +196,25 @@ public final class StayLog {
 
     /** Counts each publication by itself, because a rollback or a promotion repeats a content. */
     private boolean hasLostMost(ConfigKey key, Duration lengthMax, long nowMillis) {
-        Map<Stay.Content, Integer> lostMinusPresent = new HashMap<>();
+        Map<ListenPeriod.Content, Integer> lostMinusPresent = new HashMap<>();
         Map<String, Integer> reconnectedAndLostByMd5 = new HashMap<>();
-        for (Stay.Content content : currentContents(key)) {
+        for (ListenPeriod.Content content : currentContents(key)) {
             lostMinusPresent.put(content, 0);
             reconnectedAndLostByMd5.put(content.md5(), 0);
         }
         for (Entry entry : copyOf(Set.of(key)).entries()) {
             String md5 = entry.content.md5();
-            if (entry.start == Stay.Start.STARTED || !reconnectedAndLostByMd5.containsKey(md5)) {
+            if (entry.start == ListenPeriod.Start.STARTED
+                    || !reconnectedAndLostByMd5.containsKey(md5)) {
                 continue;
             }
-            Stay stay = stay(entry, nowMillis);
-            boolean isLost = stay.hasLeftWithin(lengthMax);
+            ListenPeriod period = period(entry, nowMillis);
+            boolean isLost = period.hasLeftWithin(lengthMax);
             // This node does not know which publication a reconnected client has received. So the
             // loss of such a client counts against every publication of that content.
-            if (entry.start == Stay.Start.CONTINUED) {
+            if (entry.start == ListenPeriod.Start.CONTINUED) {
                 reconnectedAndLostByMd5.merge(md5, isLost ? 1 : 0, Integer::sum);
-            } else if (stay.end() != Stay.End.RELEASED) {
+            } else if (period.end() != ListenPeriod.End.RELEASED) {
                 lostMinusPresent.merge(entry.content, isLost ? 1 : -1, Integer::sum);
             }
         }
@@ -219,9 +224,9 @@ public final class StayLog {
     }
 
     /** Returns the contents of the main version and of all gray releases. */
-    private List<Stay.Content> currentContents(ConfigKey key) {
+    private List<ListenPeriod.Content> currentContents(ConfigKey key) {
         Optional<ConfigView> view = configs.view(key);
-        List<Stay.Content> all = new ArrayList<>();
+        List<ListenPeriod.Content> all = new ArrayList<>();
         all.add(content(key, view.flatMap(ConfigView::formal).map(SelectedVersion::of)));
         for (GrayRelease gray : view.map(ConfigView::grays).orElse(List.of())) {
             all.add(content(key, Optional.of(SelectedVersion.of(gray))));
@@ -229,26 +234,28 @@ public final class StayLog {
         return all;
     }
 
-    private Stay stay(Entry entry, long nowMillis) {
-        Visit visit = entry.visit;
-        Stay.End end = Stay.End.OPEN;
+    private ListenPeriod period(Entry entry, long nowMillis) {
+        ListenSession session = entry.session;
+        ListenPeriod.End end = ListenPeriod.End.OPEN;
         long untilMillis = nowMillis;
-        Visit.Ended ended = visit.ended().orElse(null);
+        ListenSession.Ended ended = session.ended().orElse(null);
         if (entry.releasedMillis.isPresent()) {
-            end = Stay.End.RELEASED;
+            end = ListenPeriod.End.RELEASED;
             untilMillis = entry.releasedMillis.getAsLong();
         } else if (ended != null && nowMillis - ended.atMillis() >= ended.how().patienceMillis) {
             untilMillis = Math.max(entry.fromMillis, ended.atMillis());
             end =
-                    ended.how() == Visit.Ending.REDIRECTED
-                            ? Stay.End.RELEASED
+                    ended.how() == ListenSession.Ending.REDIRECTED
+                            ? ListenPeriod.End.RELEASED
                             : routes.classify(
-                                    visit.route, untilMillis + ended.how().spreadMillis, nowMillis);
+                                    session.route,
+                                    untilMillis + ended.how().spreadMillis,
+                                    nowMillis);
         }
-        return new Stay(
+        return new ListenPeriod(
                 entry.config.key,
-                visit.client,
-                visit.route.name(),
+                session.client,
+                session.route.name(),
                 entry.content,
                 entry.start,
                 entry.fromMillis,
@@ -279,59 +286,65 @@ public final class StayLog {
         return rows.isEmpty() ? 0 : rows.getFirst().changed().atMillis();
     }
 
-    Stay.Content contentFor(ConfigKey key, ConfigReader reader) {
+    ListenPeriod.Content contentFor(ConfigKey key, ConfigReader reader) {
         return content(key, configs.view(key).flatMap(view -> view.select(reader)));
     }
 
     /** Describes a version. A missing version stands for the deletion of the configuration. */
-    Stay.Content content(ConfigKey key, Optional<SelectedVersion> version) {
+    ListenPeriod.Content content(ConfigKey key, Optional<SelectedVersion> version) {
         return version.map(
                         one ->
-                                new Stay.Content(
+                                new ListenPeriod.Content(
                                         one.content().md5(),
                                         one.gray().map(gray -> gray.rule().name()).orElse(""),
                                         one.modifiedMillis()))
-                .orElseGet(() -> new Stay.Content(ConfigContent.NO_MD5, "", lastRowMillis(key)));
+                .orElseGet(
+                        () ->
+                                new ListenPeriod.Content(
+                                        ConfigContent.NO_MD5, "", lastRowMillis(key)));
     }
 
-    synchronized void arrive(Visit visit, ConfigKey key, String md5) {
-        if (find(visit, key) == null) {
-            add(visit, key, new Stay.Content(md5, "", 0), Stay.Start.CONTINUED);
+    synchronized void arrive(ListenSession session, ConfigKey key, String md5) {
+        if (find(session, key) == null) {
+            add(session, key, new ListenPeriod.Content(md5, "", 0), ListenPeriod.Start.CONTINUED);
         }
     }
 
-    synchronized void receive(Visit visit, ConfigKey key, Stay.Content content, boolean isRunning) {
-        Entry known = find(visit, key);
+    synchronized void receive(
+            ListenSession session, ConfigKey key, ListenPeriod.Content content, boolean isRunning) {
+        Entry known = find(session, key);
         if (known == null || !known.content.md5().equals(content.md5())) {
             boolean isNew =
                     !content.gray().isEmpty()
                             || runtime.millis() - content.publishedMillis()
                                     < RECEIVED_WITHIN.toMillis();
-            Stay.Start ofRunning = isNew ? Stay.Start.CHANGED : Stay.Start.CONTINUED;
-            add(visit, key, content, isRunning ? ofRunning : Stay.Start.STARTED);
+            ListenPeriod.Start ofRunning =
+                    isNew ? ListenPeriod.Start.CHANGED : ListenPeriod.Start.CONTINUED;
+            add(session, key, content, isRunning ? ofRunning : ListenPeriod.Start.STARTED);
         }
     }
 
-    synchronized void tell(Visit visit, ConfigKey key, Stay.Content content, boolean isRunning) {
-        receive(visit, key, content, isRunning);
-        visit.polled.add(key);
+    synchronized void tell(
+            ListenSession session, ConfigKey key, ListenPeriod.Content content, boolean isRunning) {
+        receive(session, key, content, isRunning);
+        session.polled.add(key);
     }
 
-    /** Continues the stay of the client's previous poll, or begins a stay. */
-    synchronized void poll(Visit visit, ConfigKey key, String md5, boolean isFirst) {
-        visit.polled.add(key);
+    /** Continues the period of the client's previous poll, or begins a period. */
+    synchronized void poll(ListenSession session, ConfigKey key, String md5, boolean isFirst) {
+        session.polled.add(key);
         Followed config = followed.get(key);
-        SequencedSet<Entry> away = config == null ? null : config.away.get(visit.client);
+        SequencedSet<Entry> away = config == null ? null : config.away.get(session.client);
         Entry last = away == null ? null : away.getLast();
         // A running client also marks a poll as its first when it adds a listener. That is not a
         // restart.
-        if (isFirst && (last == null || stay(last, nowMillis()).hasLeft())) {
-            Stay.Content due = contentFor(key, ConfigReader.at(visit.client.ip()));
+        if (isFirst && (last == null || period(last, nowMillis()).hasLeft())) {
+            ListenPeriod.Content due = contentFor(key, ConfigReader.at(session.client.ip()));
             add(
-                    visit,
+                    session,
                     key,
-                    due.md5().equals(md5) ? due : new Stay.Content(md5, "", 0),
-                    Stay.Start.STARTED);
+                    due.md5().equals(md5) ? due : new ListenPeriod.Content(md5, "", 0),
+                    ListenPeriod.Start.STARTED);
             return;
         }
         if (last != null) {
@@ -339,69 +352,74 @@ public final class StayLog {
         }
         // A receiver that has left stays as it is, because this poll may come from its restart.
         if (last != null
-                && (last.start == Stay.Start.CONTINUED || !stay(last, nowMillis()).hasLeft())) {
-            last.visit = visit;
-            last.config.byVisit.put(visit, last);
-            visit.isRecorded = true;
+                && (last.start == ListenPeriod.Start.CONTINUED
+                        || !period(last, nowMillis()).hasLeft())) {
+            last.session = session;
+            last.config.bySession.put(session, last);
+            session.isRecorded = true;
         }
         // The client has got another content at another node, unless its fetch has only failed.
         if (last != null
                 && !last.content.md5().equals(md5)
                 && !last.content
                         .md5()
-                        .equals(contentFor(key, ConfigReader.at(visit.client.ip())).md5())) {
-            release(visit, key);
+                        .equals(contentFor(key, ConfigReader.at(session.client.ip())).md5())) {
+            release(session, key);
         }
-        arrive(visit, key, md5);
+        arrive(session, key, md5);
     }
 
-    synchronized void release(Visit visit, ConfigKey key) {
-        Entry known = find(visit, key);
+    synchronized void release(ListenSession session, ConfigKey key) {
+        Entry known = find(session, key);
         if (known != null) {
             known.releasedMillis = OptionalLong.of(nowMillis());
-            known.config.byVisit.remove(visit);
+            known.config.bySession.remove(session);
         }
     }
 
-    void end(Visit visit, long nowMillis) {
-        routes.leave(visit.route, nowMillis);
-        if (visit.isRecorded) {
+    void end(ListenSession session, long nowMillis) {
+        routes.leave(session.route, nowMillis);
+        if (session.isRecorded) {
             lastEndMillis = nowMillis;
-            awaitNextPoll(visit);
+            awaitNextPoll(session);
         }
     }
 
-    private synchronized void awaitNextPoll(Visit visit) {
-        for (ConfigKey key : visit.polled) {
-            Entry entry = find(visit, key);
+    private synchronized void awaitNextPoll(ListenSession session) {
+        for (ConfigKey key : session.polled) {
+            Entry entry = find(session, key);
             if (entry != null) {
-                entry.config.byVisit.remove(visit);
+                entry.config.bySession.remove(session);
                 entry.config
                         .away
-                        .computeIfAbsent(visit.client, _ -> LinkedHashSet.newLinkedHashSet(1))
+                        .computeIfAbsent(session.client, _ -> LinkedHashSet.newLinkedHashSet(1))
                         .add(entry);
             }
         }
-        visit.polled.clear();
-        visit.polled.trimToSize();
+        session.polled.clear();
+        session.polled.trimToSize();
     }
 
-    private @Nullable Entry find(Visit visit, ConfigKey key) {
+    private @Nullable Entry find(ListenSession session, ConfigKey key) {
         Followed config = followed.get(key);
-        return config == null ? null : config.byVisit.get(visit);
+        return config == null ? null : config.bySession.get(session);
     }
 
-    private void add(Visit visit, ConfigKey key, Stay.Content content, Stay.Start start) {
-        release(visit, key);
-        if (oldestFirst.size() == STAYS_MAX) {
+    private void add(
+            ListenSession session,
+            ConfigKey key,
+            ListenPeriod.Content content,
+            ListenPeriod.Start start) {
+        release(session, key);
+        if (oldestFirst.size() == PERIODS_MAX) {
             evict(oldestFirst.removeFirst());
         }
         Followed config = followed.computeIfAbsent(key, Followed::new);
-        Entry entry = new Entry(config, visit, content, start, nowMillis());
+        Entry entry = new Entry(config, session, content, start, nowMillis());
         oldestFirst.add(entry);
         config.entries.add(entry);
-        config.byVisit.put(visit, entry);
-        visit.isRecorded = true;
+        config.bySession.put(session, entry);
+        session.isRecorded = true;
     }
 
     private void evict(Entry oldest) {
@@ -409,17 +427,17 @@ public final class StayLog {
                 configs.view(oldest.config.key).map(ConfigView::grays).orElse(List.of());
         if (grays.stream().noneMatch(gray -> gray.content().md5().equals(oldest.content.md5()))) {
             // A client that has started outside a gray release may replace a kept receiver.
-            if (!grays.isEmpty() && oldest.start == Stay.Start.STARTED) {
+            if (!grays.isEmpty() && oldest.start == ListenPeriod.Start.STARTED) {
                 sinceMillis = Math.max(sinceMillis, oldest.fromMillis + OVERLAP_MILLIS);
             }
             forget(oldest);
             return;
         }
         keptForGrays.add(oldest);
-        if (keptForGrays.size() > GRAY_STAYS_MAX) {
+        if (keptForGrays.size() > GRAY_PERIODS_MAX) {
             Entry dropped = keptForGrays.removeFirst();
             forget(dropped);
-            if (dropped.start == Stay.Start.CONTINUED) {
+            if (dropped.start == ListenPeriod.Start.CONTINUED) {
                 graySinceMillis = dropped.fromMillis + OVERLAP_MILLIS;
             }
         }
@@ -428,13 +446,13 @@ public final class StayLog {
     private void forget(Entry oldest) {
         Followed config = oldest.config;
         config.entries.remove(oldest);
-        config.byVisit.remove(oldest.visit, oldest);
+        config.bySession.remove(oldest.session, oldest);
         config.removeAway(oldest);
         if (config.entries.isEmpty()) {
             followed.remove(config.key);
         }
         // Only a reconnect can prove that a client which has left another node is still there.
-        if (oldest.start == Stay.Start.CONTINUED) {
+        if (oldest.start == ListenPeriod.Start.CONTINUED) {
             sinceMillis = Math.max(sinceMillis, oldest.fromMillis + OVERLAP_MILLIS);
         }
     }

@@ -1,11 +1,11 @@
-package dev.pharos.server.service.config.stay;
+package dev.pharos.server.service.config.listen;
 
 import dev.pharos.core.config.ConfigReader;
 import dev.pharos.core.config.ConfigView.SelectedVersion;
 import dev.pharos.core.contact.ConnectionEnd;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.client.Stay;
+import dev.pharos.server.spi.client.ListenPeriod;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A gRPC connection or one long poll of a client. The protocols tell it what the client does, and
- * it records that in the {@link StayLog} if the configuration has changed recently.
+ * it records that in the {@link ListenLog} if the configuration has changed recently.
  *
- * <p>The class is thread-safe and never blocks. Call {@link #end} when the visit ends.
+ * <p>The class is thread-safe and never blocks. Call {@link #end} when the session ends.
  */
-public final class Visit {
-    /** How a visit has ended. */
+public final class ListenSession {
+    /** How a session has ended. */
     public enum Ending {
         /** The client or its proxy has closed the connection. */
         CLOSED(Duration.ZERO, Duration.ofSeconds(3)),
@@ -33,7 +33,7 @@ public final class Visit {
         /** The time after which the client counts as gone. */
         final long patienceMillis;
 
-        /** The time within which a fault of a proxy ends all visits in this way. */
+        /** The time within which a fault of a proxy ends all sessions in this way. */
         final long spreadMillis;
 
         Ending(Duration patience, Duration spread) {
@@ -51,23 +51,23 @@ public final class Visit {
         }
     }
 
-    /** How and when a visit has ended. */
+    /** How and when a session has ended. */
     record Ended(Ending how, long atMillis) {}
 
-    final Stay.Client client;
+    final ListenPeriod.Client client;
     final Routes.Route route;
-    private final StayLog log;
+    private final ListenLog log;
     private final AtomicReference<@Nullable Ended> ended = new AtomicReference<>();
 
     /** The configurations for which the log expects the next long poll. Guarded by the log. */
     final ArrayList<ConfigKey> polled = new ArrayList<>(0);
 
-    /** Whether the log has a stay of this visit. */
+    /** Whether the log has a period of this session. */
     volatile boolean isRecorded;
 
     private volatile boolean wasNotified;
 
-    Visit(StayLog log, Stay.Client client, Routes.Route route) {
+    ListenSession(ListenLog log, ListenPeriod.Client client, Routes.Route route) {
         this.log = log;
         this.client = client;
         this.route = route;
@@ -101,7 +101,7 @@ public final class Visit {
         if (log.follows(key)) {
             // Some SDKs start by listening without a content, and fetch the content afterwards.
             boolean isRunning = before.filter(md5 -> wasNotified || !md5.isEmpty()).isPresent();
-            Stay.Content content = log.content(key, version);
+            ListenPeriod.Content content = log.content(key, version);
             if (!before.equals(Optional.of(content.md5()))) {
                 log.receive(this, key, content, isRunning);
             }
@@ -127,14 +127,14 @@ public final class Visit {
      */
     public void told(ConfigKey key, ConfigReader reader, String before, boolean isFirst) {
         if (log.follows(key)) {
-            Stay.Content content = log.contentFor(key, reader);
+            ListenPeriod.Content content = log.contentFor(key, reader);
             if (!content.md5().equals(before)) {
                 log.tell(this, key, content, !isFirst);
             }
         }
     }
 
-    /** Ends the visit. Further calls do nothing. */
+    /** Ends the session. Further calls do nothing. */
     public void end(Ending how) {
         long nowMillis = log.nowMillis();
         if (ended.compareAndSet(null, new Ended(how, nowMillis))) {

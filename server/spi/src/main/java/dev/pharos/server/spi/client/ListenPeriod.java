@@ -10,9 +10,9 @@ import java.util.concurrent.CompletionStage;
  * A time during which a client was at one node and had one content of a configuration.
  *
  * @param route the protocol and the address that the client's connection came from
- * @param untilMillis when the stay has ended, or the time of the report if the stay is open
+ * @param untilMillis when the period has ended, or the time of the report if the period is open
  */
-public record Stay(
+public record ListenPeriod(
         ConfigKey key,
         Client client,
         String route,
@@ -32,7 +32,7 @@ public record Stay(
      */
     public record Content(String md5, String gray, long publishedMillis) {}
 
-    /** How a stay has begun. Nodes send each other these names, so do not rename them. */
+    /** How a period has begun. Nodes send each other these names, so do not rename them. */
     public enum Start {
         /** A listening client has received a new content. */
         CHANGED,
@@ -42,7 +42,7 @@ public record Stay(
         CONTINUED
     }
 
-    /** How a stay has ended. Nodes send each other these names, so do not rename them. */
+    /** How a period has ended. Nodes send each other these names, so do not rename them. */
     public enum End {
         OPEN,
         /** The client has got another content, no longer listens, or was sent to another node. */
@@ -54,22 +54,22 @@ public record Stay(
         LEFT_WITH_ROUTE
     }
 
-    /** Selects the stays that have one of these configurations, or one of these IP addresses. */
+    /** Selects the periods that have one of these configurations, or one of these IP addresses. */
     public record Filter(List<ConfigKey> keys, List<String> ips) {}
 
     /**
-     * The stays that one node knows. All times are on the monotonic clock of that node.
+     * The periods that one node knows. All times are on the monotonic clock of that node.
      *
-     * @param sinceMillis the time before which the node may lack stays
-     * @param graySinceMillis the time before which the node may lack stays that have the content of
-     *     a running gray release
+     * @param sinceMillis the time before which the node may lack periods
+     * @param graySinceMillis the time before which the node may lack periods that have the content
+     *     of a running gray release
      * @param workingRoutes the proxies through which clients reach the node
      */
     public record Report(
             long nowMillis,
             long sinceMillis,
             long graySinceMillis,
-            List<Stay> stays,
+            List<ListenPeriod> periods,
             List<String> workingRoutes) {}
 
     /** Asks other nodes. The stage fails if the node is unreachable, or runs release 0.6.0. */
@@ -81,7 +81,7 @@ public record Stay(
         return end != End.OPEN && end != End.RELEASED;
     }
 
-    /** Returns whether the client has left after a stay of at most this length. */
+    /** Returns whether the client has left after a period of at most this length. */
     public boolean hasLeftWithin(Duration lengthMax) {
         return hasLeft() && length().compareTo(lengthMax) <= 0;
     }
@@ -90,15 +90,15 @@ public record Stay(
         return Duration.ofMillis(untilMillis - fromMillis);
     }
 
-    /** Returns this stay on a clock that is ahead by the given time. */
-    public Stay shifted(long millis) {
-        return new Stay(
+    /** Returns this period on a clock that is ahead by the given time. */
+    public ListenPeriod shifted(long millis) {
+        return new ListenPeriod(
                 key, client, route, content, start, fromMillis + millis, end, untilMillis + millis);
     }
 
-    /** Returns this stay, extended by the stay that followed a reconnect. */
-    public Stay continuedBy(Stay next) {
-        return new Stay(
+    /** Returns this period, extended by the period that followed a reconnect. */
+    public ListenPeriod continuedBy(ListenPeriod next) {
+        return new ListenPeriod(
                 key, client, next.route, content, start, fromMillis, next.end, next.untilMillis);
     }
 }

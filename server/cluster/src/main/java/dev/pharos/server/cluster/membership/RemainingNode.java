@@ -26,14 +26,14 @@ import java.util.stream.Stream;
  * @param lostApplied the highest log index that one of those voters has reported as applied
  * @param objection the node's reason against a recovery
  */
-record Survivor(
+record RemainingNode(
         NodeId id,
         LogEnd end,
         List<NodeId> voters,
         NavigableMap<NodeId, String> lost,
         long lostApplied,
         Optional<Objection> objection) {
-    static final Format<Survivor> FORMAT = Survivor::fields;
+    static final Format<RemainingNode> FORMAT = RemainingNode::fields;
     private static final Format<Phrase> PHRASE =
             Formats.TEXT.convert(Phrase::decode, Phrase::encode);
 
@@ -48,7 +48,7 @@ record Survivor(
     }
 
     /** Describes this node. */
-    static Survivor of(MembershipStatus status, LogEnd end) {
+    static RemainingNode of(MembershipStatus status, LogEnd end) {
         NavigableMap<NodeId, String> lost = new TreeMap<>();
         status.missing().forEach(node -> lost.put(node, status.nameOf(node)));
         long applied =
@@ -62,7 +62,7 @@ record Survivor(
                         .max()
                         .orElse(0);
         ClusterObservation observation = status.observation();
-        return new Survivor(
+        return new RemainingNode(
                 observation.self().id(),
                 end,
                 observation.own().voters(),
@@ -110,12 +110,12 @@ record Survivor(
     }
 
     /**
-     * Returns the survivor with the newest log. Throws a {@code FaultException} if a survivor
-     * objects, or if the survivors disagree about which members are running.
+     * Returns the remaining node with the newest log. Throws a {@code FaultException} if a survivor
+     * objects, or if the remaining nodes disagree about which members are running.
      */
-    static Survivor newest(List<Survivor> all) {
-        List<NodeId> ids = all.stream().map(Survivor::id).toList();
-        for (Survivor one : all) {
+    static RemainingNode newest(List<RemainingNode> all) {
+        List<NodeId> ids = all.stream().map(RemainingNode::id).toList();
+        for (RemainingNode one : all) {
             if (one.objection.isPresent()) {
                 throw one.objection.get().refusal();
             }
@@ -130,29 +130,29 @@ record Survivor(
             }
         }
         return Collections.max(
-                all, Comparator.comparing(Survivor::end).thenComparing(Survivor::id));
+                all, Comparator.comparing(RemainingNode::end).thenComparing(RemainingNode::id));
     }
 
-    /** Returns the voters after a recovery from this survivor's log. */
+    /** Returns the voters after a recovery from this node's log. */
     List<NodeId> nextVoters() {
         return Stream.concat(Stream.of(id), voters.stream().filter(one -> !lost.containsKey(one)))
                 .distinct()
                 .toList();
     }
 
-    private static Survivor fields(Fields<Survivor> io) {
+    private static RemainingNode fields(Fields<RemainingNode> io) {
         Format<LogEnd> end = log -> new LogEnd(log.int64(LogEnd::term), log.int64(LogEnd::index));
         Format<Objection> objection =
                 why ->
                         new Objection(
                                 why.field(Objection::cause, PHRASE),
                                 why.field(Objection::remedy, PHRASE));
-        return new Survivor(
-                io.field(Survivor::id, NamingFields.NODE),
-                io.field(Survivor::end, end),
-                io.list(Survivor::voters, NamingFields.NODE),
-                io.field(Survivor::lost, Format.map(NamingFields.NODE, Formats.TEXT)),
-                io.int64(Survivor::lostApplied),
-                io.optional(Survivor::objection, objection));
+        return new RemainingNode(
+                io.field(RemainingNode::id, NamingFields.NODE),
+                io.field(RemainingNode::end, end),
+                io.list(RemainingNode::voters, NamingFields.NODE),
+                io.field(RemainingNode::lost, Format.map(NamingFields.NODE, Formats.TEXT)),
+                io.int64(RemainingNode::lostApplied),
+                io.optional(RemainingNode::objection, objection));
     }
 }

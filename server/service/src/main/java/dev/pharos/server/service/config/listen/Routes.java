@@ -1,7 +1,7 @@
-package dev.pharos.server.service.config.stay;
+package dev.pharos.server.service.config.listen;
 
 import dev.pharos.core.contact.SharedPath;
-import dev.pharos.server.spi.client.Stay;
+import dev.pharos.server.spi.client.ListenPeriod;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +31,7 @@ final class Routes {
         private volatile boolean isProxy;
         private volatile long closedMillis = Long.MAX_VALUE;
 
-        private Route(String name, Stay.Client first, long openedMillis) {
+        private Route(String name, ListenPeriod.Client first, long openedMillis) {
             this.name = name;
             this.path = new SharedPath(first.ip());
             this.openedMillis = openedMillis;
@@ -41,7 +41,7 @@ final class Routes {
             return name;
         }
 
-        private void add(Stay.Client client, String socketIp) {
+        private void add(ListenPeriod.Client client, String socketIp) {
             open++;
             path.add(client.ip(), UNNAMED.contains(client.app()) ? "" : client.app());
             isShared = path.isShared();
@@ -53,7 +53,7 @@ final class Routes {
 
     private final Map<String, Route> routes = new ConcurrentHashMap<>();
 
-    Route enter(String protocol, String socketIp, Stay.Client client, long nowMillis) {
+    Route enter(String protocol, String socketIp, ListenPeriod.Client client, long nowMillis) {
         return routes.compute(
                 protocol + ' ' + socketIp,
                 (name, known) -> {
@@ -78,12 +78,12 @@ final class Routes {
     }
 
     /** Classifies the departure of a client by whether its route has closed before a time. */
-    Stay.End classify(Route route, long beforeMillis, long nowMillis) {
+    ListenPeriod.End classify(Route route, long beforeMillis, long nowMillis) {
         Route again = routes.get(route.name);
         if (route.closedMillis > beforeMillis || (again != null && works(again, nowMillis))) {
-            return Stay.End.LEFT;
+            return ListenPeriod.End.LEFT;
         }
-        return route.isShared ? Stay.End.LEFT_WITH_ROUTE : Stay.End.LEFT_ALONE;
+        return route.isShared ? ListenPeriod.End.LEFT_WITH_ROUTE : ListenPeriod.End.LEFT_ALONE;
     }
 
     /** Returns the names of the proxies that have been in use for some time. */

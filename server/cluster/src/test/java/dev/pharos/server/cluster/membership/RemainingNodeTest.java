@@ -13,41 +13,41 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The choice of the log with which a cluster is recovered. */
-final class SurvivorTest {
+final class RemainingNodeTest {
     private static final List<NodeId> VOTERS =
             Stream.of("a", "b", "c", "d").map(NodeId::new).toList();
 
     @Test
     void aLaterTermWinsOverALongerLog() {
-        Survivor later = survivor("a", new LogEnd(3, 10), "c", "d");
-        Survivor longer = survivor("b", new LogEnd(2, 15), "c", "d");
-        assertThat(Survivor.newest(List.of(longer, later))).isEqualTo(later);
+        RemainingNode later = remainingNode("a", new LogEnd(3, 10), "c", "d");
+        RemainingNode longer = remainingNode("b", new LogEnd(2, 15), "c", "d");
+        assertThat(RemainingNode.newest(List.of(longer, later))).isEqualTo(later);
         assertThat(later.nextVoters()).isEqualTo(VOTERS.subList(0, 2));
     }
 
     @Test
-    void refusesIfASurvivorReachesAMemberThatHasNotAnswered() {
-        List<Survivor> all =
+    void refusesIfARemainingNodeReachesAMemberThatHasNotAnswered() {
+        List<RemainingNode> all =
                 List.of(
-                        survivor("a", new LogEnd(1, 1), "c", "d"),
-                        survivor("b", new LogEnd(1, 1), "d"));
-        assertThatThrownBy(() -> Survivor.newest(all))
+                        remainingNode("a", new LogEnd(1, 1), "c", "d"),
+                        remainingNode("b", new LogEnd(1, 1), "d"));
+        assertThatThrownBy(() -> RemainingNode.newest(all))
                 .hasMessageContaining("do not all reach each other");
     }
 
     @Test
-    void refusesIfASurvivorDoesNotReachAnotherSurvivor() {
-        List<Survivor> all =
+    void refusesIfARemainingNodeDoesNotReachAnotherOne() {
+        List<RemainingNode> all =
                 List.of(
-                        survivor("a", new LogEnd(1, 1), "c", "d"),
-                        survivor("b", new LogEnd(1, 1), "a", "c", "d"));
-        assertThatThrownBy(() -> Survivor.newest(all))
+                        remainingNode("a", new LogEnd(1, 1), "c", "d"),
+                        remainingNode("b", new LogEnd(1, 1), "a", "c", "d"));
+        assertThatThrownBy(() -> RemainingNode.newest(all))
                 .hasMessageContaining("do not all reach each other");
     }
 
-    private static Survivor survivor(String id, LogEnd end, String... lost) {
+    private static RemainingNode remainingNode(String id, LogEnd end, String... lost) {
         NavigableMap<NodeId, String> names = new TreeMap<>();
         Stream.of(lost).forEach(one -> names.put(new NodeId(one), one));
-        return new Survivor(new NodeId(id), end, VOTERS, names, 0, Optional.empty());
+        return new RemainingNode(new NodeId(id), end, VOTERS, names, 0, Optional.empty());
     }
 }
