@@ -9,6 +9,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -148,6 +149,28 @@ final class ClientScenario implements AutoCloseable {
         assertThat(curl.send("GET", CONFIGS, plain).statusCode()).isEqualTo(404);
         provider.publish(dataId, "port: 8083");
         subscriber.expectContent(dataId, "port: 8083");
+    }
+
+    /** Tests responses and pushes that are so long that a node compresses them. */
+    void longMessages() {
+        String service = "tour-long";
+        String[] ips =
+                IntStream.rangeClosed(1, 81).mapToObj(n -> "20.18.8." + n).toArray(String[]::new);
+        String lasting =
+                LASTING.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
+        String[] first = Arrays.copyOf(ips, ips.length - 1);
+        for (String ip : first) {
+            curl.ask("POST", INSTANCE, plain(service, ip, lasting));
+        }
+        subscriber.call("subscribe", "service", service);
+        subscriber.expectInstances(service, hasAddresses(first));
+        curl.ask("POST", INSTANCE, plain(service, ips[first.length], lasting));
+        subscriber.expectInstances(service, hasAddresses(ips));
+
+        String content = "größer: 更多\n".repeat(2_000) + "end: 1";
+        provider.publish("tour.long", content);
+        assertThat(subscriber.call("get", "dataId", "tour.long").need("content"))
+                .isEqualTo(content);
     }
 
     /**

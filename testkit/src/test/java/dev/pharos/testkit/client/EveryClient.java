@@ -25,6 +25,12 @@ interface EveryClient {
     }
 
     @Test
+    @DisplayName("long messages")
+    default void receivesLongListsAndConfigurations(ClientScenario scenario) {
+        scenario.longMessages();
+    }
+
+    @Test
     @Thorough
     @DisplayName("close changes")
     default void receivesTheLastOfTwoQuickChanges(ClientScenario scenario) {

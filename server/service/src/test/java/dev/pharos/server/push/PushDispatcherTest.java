@@ -8,8 +8,10 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.ServiceDefinition;
 import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.runtime.SystemRuntime;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class PushDispatcherTest {
@@ -200,6 +203,50 @@ final class PushDispatcherTest {
             dispatcher.removeChannel(channel);
             runtime.pass(Duration.ofSeconds(2));
         }
+    }
+
+    @Test
+    void pausesLongerAfterACostlyPushButNotBeforeIt() {
+        List<Instance> instances =
+                IntStream.range(0, 1_000).mapToObj(n -> Instance.at(ORDERS, "h" + n, 80)).toList();
+        ServiceView wide = new ServiceView(ORDERS, Optional.empty(), instances);
+        dispatcher.subscribe(ORDERS, "", probe, PushDispatcherTest::nothing);
+        dispatcher.changed(ORDERS, numbered(1, wide));
+        runtime.pass(PushSettings.STANDARD.windowMin());
+        assertThat(probe.newest()).isEqualTo(1);
+
+        runtime.pass(Duration.ofMillis(100));
+        dispatcher.changed(ORDERS, numbered(2, wide));
+        runtime.pass(Duration.ofMillis(390));
+        assertThat(probe.newest()).isEqualTo(1);
+        runtime.pass(Duration.ofMillis(20));
+        assertThat(probe.newest()).isEqualTo(2);
+
+        runtime.pass(PushSettings.STANDARD.windowMax());
+        dispatcher.changed(ORDERS, numbered(3, wide));
+        runtime.pass(PushSettings.STANDARD.windowMin());
+        assertThat(probe.newest()).isEqualTo(3);
+    }
+
+    @Test
+    void reportsASubscriberWhileItsAcknowledgementIsMissing() {
+        FindingRegistry findings = new FindingRegistry();
+        SlowSubscribers check = new SlowSubscribers(dispatcher, findings);
+        dispatcher.subscribe(ORDERS, "", probe, PushDispatcherTest::nothing);
+        change(1);
+        runtime.pass(Duration.ofMillis(10));
+        check.check();
+        assertThat(findings.now()).isEmpty();
+
+        probe.received.getLast().acknowledgement().missing();
+        runtime.pass(Duration.ofSeconds(1));
+        check.check();
+        assertThat(findings.now()).singleElement().asString().contains("127.0.0.1");
+
+        probe.received.getLast().acknowledgement().arrived();
+        runtime.pass(Duration.ofMillis(10));
+        check.check();
+        assertThat(findings.now()).isEmpty();
     }
 
     @Test

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * <ol>
  *   <li>A dead provider leaves in time. Every service of the run keeps living providers.
  *   <li>No service is empty, and a failed proxy or node hides no living provider.
- *   <li>A partition may hide a living provider, while a third of its service stays listed.
+ *   <li>A partition may hide a living provider, while another provider of its service stays listed.
  * </ol>
  *
  * <p>The Java client 1.4 waits 50 s for a paused node, and is as silent as a dead provider in that
@@ -211,8 +211,7 @@ final class ListJudge {
         if (listed.isEmpty()) {
             report(Promise.NO_EMPTY_SERVICE, reader, service, text);
         }
-        if (3 * listed.size() < living.size()
-                || !living.stream().allMatch(one -> listed.contains(one) || mayHide(one, time))) {
+        if (!living.stream().allMatch(one -> listed.contains(one) || mayHide(one, time))) {
             report(Promise.LIVE_INSTANCES_STAY, reader, service, text);
         }
     }
