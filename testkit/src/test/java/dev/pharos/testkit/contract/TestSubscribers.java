@@ -137,7 +137,7 @@ final class TestSubscribers {
     }
 
     private static final class Udp implements TestSubscriber {
-        private static final Pattern NUMBER = Pattern.compile(".*\"lastRefTime\":(\\d+)");
+        private static final Pattern NUMBER = Pattern.compile("\"lastRefTime\":(\\d+)");
         private static final Duration LONG = Duration.ofMinutes(1);
 
         private final PushChannelFixture fixture;
@@ -182,7 +182,7 @@ final class TestSubscribers {
                                 .getBytes(UTF_8);
                 socket.send(new DatagramPacket(ack, ack.length, packet.getSocketAddress()));
             }
-            received.add(port(text));
+            received.add(port(text.replace("\\", "")));
         }
 
         private static String text(DatagramPacket packet) throws IOException {
@@ -190,7 +190,7 @@ final class TestSubscribers {
             boolean isZipped = bytes[0] == 0x1f && bytes[1] == (byte) 0x8b;
             ByteArrayInputStream in = new ByteArrayInputStream(bytes, 0, packet.getLength());
             byte[] plain = isZipped ? new GZIPInputStream(in).readAllBytes() : in.readAllBytes();
-            return new String(plain, UTF_8).replace("\\", "");
+            return new String(plain, UTF_8);
         }
 
         @Override

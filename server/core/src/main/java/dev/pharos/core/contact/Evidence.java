@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Answers the questions of {@link RetentionRule} about the lost providers of one check. */
@@ -44,8 +45,8 @@ public final class Evidence {
         }
         directory.providers().forEach(other -> add(other, paths));
         for (LostProvider one : lost) {
-            SharedPath path = paths.get(one.provider().path());
-            one.absence().hasProxy |= path != null && path.isShared();
+            one.absence().hasProxy |=
+                    Objects.requireNonNull(paths.get(one.provider().path())).isShared();
             noteEarlierServices(one);
         }
     }
@@ -64,7 +65,7 @@ public final class Evidence {
         }
     }
 
-    /** One process can provide several services, and registers them again one by one. */
+    /** Remembers the services that already used this address, so that they never count as new. */
     private void noteEarlierServices(LostProvider lost) {
         for (Endpoint endpoint : lost.provider().endpoints()) {
             for (Provider other : atEndpoint.getOrDefault(endpoint, List.of())) {
@@ -93,10 +94,10 @@ public final class Evidence {
                 || (IpAddresses.isLocalhost(lost.provider().path()) && !lost.absence().hasProxy);
     }
 
-    /** Returns whether other services have newly registered all endpoints of the provider. */
+    /** Returns whether other services have newly registered an endpoint of the provider. */
     boolean isAddressTaken(LostProvider lost) {
         return lost.provider().endpoints().stream()
-                .allMatch(
+                .anyMatch(
                         at ->
                                 atEndpoint.getOrDefault(at, List.of()).stream()
                                         .anyMatch(other -> isSuccessor(other, lost)));
@@ -108,13 +109,13 @@ public final class Evidence {
                 && !lost.absence().earlierServices.contains(other.serviceName());
     }
 
-    /** Returns whether each cluster of the provider has enough other instances in contact. */
+    /** Returns whether a cluster of the provider has enough other instances in contact. */
     boolean hasReplicasInContact(LostProvider lost) {
         ServiceName service = lost.provider().serviceName();
         Map<String, Cluster> all = clusters.computeIfAbsent(service, this::clustersOf);
         float threshold = directory.protectThreshold(service);
         return lost.clusters().stream()
-                .allMatch(
+                .anyMatch(
                         name -> all.containsKey(name) && areEnough(all.get(name), threshold, lost));
     }
 
@@ -140,7 +141,7 @@ public final class Evidence {
     private boolean areEnough(Cluster cluster, float threshold, LostProvider lost) {
         long lastReturnMillis = returns.latest(lost.sinceMillis());
         long returnMillis = lost.kind().returnMillis();
-        // An instance without a provider may have suffered the same fault unnoticed.
+        // Persistent instances and copies do not show a lost contact, so they count only later.
         boolean isOver = nowMillis >= Math.max(lost.sinceMillis(), lastReturnMillis) + returnMillis;
         long count = isOver ? cluster.unwatched() : 0;
         for (Witness witness : cluster.inContact()) {

@@ -20,10 +20,7 @@ public record LostProvider(
         long timeoutMillis,
         Absence absence) {
 
-    /**
-     * Returns the time from which a fault would have silenced other providers too. Earlier contacts
-     * prove nothing.
-     */
+    /** Returns the earliest time at which another provider's contact counts as evidence. */
     long evidenceFromMillis() {
         return switch (loss.cause()) {
             case NO_HEARTBEAT -> overdueMillis;

@@ -112,7 +112,7 @@ public final class RetentionRule {
                 + lost.kind().returnMillis();
     }
 
-    /** Extends the grace period for a slow SDK, and until no more clients return. */
+    /** Extends the grace period to a slow SDK's time to return, and while clients still return. */
     private long graceEndMillis(LostProvider lost, long startMillis, long endMillis) {
         boolean isSlow = isProtecting() && lost.kind() != Kind.STANDARD;
         long ownMillis = isSlow ? startMillis + lost.kind().returnMillis() : endMillis;

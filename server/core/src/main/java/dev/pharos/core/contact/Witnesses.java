@@ -70,7 +70,7 @@ public final class Witnesses {
         own = witnesses;
     }
 
-    /** Stores the answer of a peer. An old answer is harmless, because its times stay true. */
+    /** Stores the answer of a peer. An old answer is harmless, because it has its own times. */
     public void accept(NodeId peer, List<Witness> witnesses) {
         ofPeers.put(peer, witnesses);
     }

@@ -2,6 +2,7 @@ package dev.pharos.core.naming;
 
 import dev.pharos.core.contact.Loss;
 import dev.pharos.core.contact.LossCause;
+import dev.pharos.core.contact.Returns;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.naming.NamingState.Registrations.Registration;
@@ -96,12 +97,14 @@ final class ClientRegistration {
     }
 
     /** Records a heartbeat, or a repeated registration. */
-    void confirm(ServiceState service, String path, long atMillis) {
+    void confirm(ServiceState service, String path, Returns returns, long atMillis) {
         boolean wasInterrupted =
                 sendsHeartbeats
                         ? owned && contact.isOverdue(policy(service), atMillis)
                         : contact.loss != null;
         if (wasInterrupted) {
+            returns.record(
+                    sendsHeartbeats ? contact.lastHeardMillis : contact.firstLossMillis, atMillis);
             contact.resume(atMillis);
         }
         contact.confirm(path, atMillis);

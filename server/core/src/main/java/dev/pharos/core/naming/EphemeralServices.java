@@ -284,6 +284,7 @@ public final class EphemeralServices {
                                                         .map(SilentClient::sinceMillis))
                                 .map(since -> new Loss(LossCause.CONNECTION_SILENT, since));
                 if (loss.isEmpty() && contact.loss != null) {
+                    rule.returns().record(contact.firstLossMillis, nowMillis);
                     contact.resume(nowMillis);
                 }
                 setLoss(service(name), client, registration, loss.orElse(null));
@@ -456,7 +457,7 @@ public final class EphemeralServices {
         register.instances().forEach(one -> service.idleSinceMillis.remove(one.address()));
         ClientRegistration known = service.ephemeral.get(register.client());
         if (known != null && isRepeated(service, known, register)) {
-            known.confirm(service, register.info().path(), register.atMillis());
+            known.confirm(service, register.info().path(), rule.returns(), register.atMillis());
             return;
         }
         ClientContact contact =
@@ -466,7 +467,7 @@ public final class EphemeralServices {
         if (known == null) {
             contact.confirm(register.info().path(), register.atMillis());
         } else {
-            known.confirm(service, register.info().path(), register.atMillis());
+            known.confirm(service, register.info().path(), rule.returns(), register.atMillis());
         }
         // The second registration of a script counts as a heartbeat.
         boolean isHeartbeat = known != null && register.info().kind() == Kind.SCRIPT;
@@ -648,7 +649,7 @@ public final class EphemeralServices {
             return new Outcome.Refused(
                     new Fault.NotFound(new Phrase("instance of"), renew.client().value()));
         }
-        registration.confirm(service, renew.path(), renew.atMillis());
+        registration.confirm(service, renew.path(), rule.returns(), renew.atMillis());
         if (registration.owned && registration.contact.info.kind() != Kind.STANDARD) {
             setInfo(
                     service,

@@ -94,7 +94,7 @@ record ProviderDirectory(SizedMap<ServiceName, ServiceState> services, long nowM
             return registration.isInContact(service, nowMillis);
         }
 
-        /** A registration at this node is a contact too, even if its client answers no ping. */
+        /** Uses the time of the last request, for a client that has answered no ping. */
         @Override
         public Witness toWitness() {
             ClientContact contact = registration.contact;

@@ -9,7 +9,7 @@ import java.util.Optional;
  * EphemeralCommand#atMillis}.
  *
  * @param sinceMillis the time of the client's last sign of life
- * @param isOneOff whether the client has registered over HTTP and has never sent a heartbeat
+ * @param isOneOff whether the client is a script. Only release 0.7.0 reads this.
  * @param kept present if the owner keeps the instances beyond their usual timeout
  */
 public record SilentClient(

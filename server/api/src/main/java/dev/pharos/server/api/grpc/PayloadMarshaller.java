@@ -97,21 +97,15 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
                 tail.gzip(
                         ByteBufUtil.getBytes(
                                 Unpooled.wrappedBuffer(opening(payload), payload.ownBytes())));
-        boolean isLarge = gzip.length() > Payload.SMALL_BYTES;
         ByteBuf start =
                 allocator
-                        .buffer(
-                                MessageReader.PREFIX_BYTES
-                                        + (isLarge ? gzip.start().length : gzip.length()))
+                        .buffer(MessageReader.PREFIX_BYTES + gzip.start().length)
                         .writeByte(1)
                         .writeInt(gzip.length())
                         .writeBytes(gzip.start());
-        return isLarge
-                ? new Frame(
-                        Unpooled.wrappedBuffer(
-                                start, Unpooled.wrappedBuffer(gzip.shared(), gzip.end())),
-                        gzip.shared())
-                : new Frame(start.writeBytes(gzip.shared()).writeBytes(gzip.end()), NOTHING);
+        return new Frame(
+                Unpooled.wrappedBuffer(start, Unpooled.wrappedBuffer(gzip.shared(), gzip.end())),
+                gzip.shared());
     }
 
     private static Payload read(CodedInputStream in) throws IOException {

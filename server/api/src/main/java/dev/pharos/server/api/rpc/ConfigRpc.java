@@ -73,7 +73,7 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
         Optional<ConfigView.SelectedVersion> found =
                 configs.selectStored(call.caller(), key, reader);
         Holds holds = configs.listeners().holds();
-        if (tag.isPresent() || !holds.isPossible(key) || holds.isEndedBy(found)) {
+        if (tag.isPresent() || !holds.isPossible(key) || holds.isBypassedBy(found)) {
             return answer(call, tag, key, reader, found);
         }
         RpcCall bare = call.withoutBody();
@@ -115,7 +115,7 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
         // A held listener keeps its content, even if its application reads the stored content.
         Holds holds = configs.listeners().holds();
         if (tag.isEmpty()
-                && (!holds.isHeld(key, call.client().md5(key)) || holds.isEndedBy(found))) {
+                && (!holds.isHeld(key, call.client().md5(key)) || holds.isBypassedBy(found))) {
             call.client().fetched(key, found);
         }
         int length = found.map(one -> one.content().text().length()).orElse(0);

@@ -6,15 +6,18 @@ import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.replication.ReplicationMessages.Kind;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /**
  * Sends this node's writes to all reachable peers. A write is a change of ephemeral instances.
@@ -75,20 +78,28 @@ final class WriteBroadcaster {
 
     private void send() {
         planned.set(false);
-        List<NodeId> receivers = peers;
-        int level = receivers.stream().mapToInt(levels).min().orElse(0);
-        int writes = 0;
-        ByteWriter encoded = new ByteWriter();
+        List<Delta> writes = new ArrayList<>();
         for (List<Delta> next = waiting.poll(); next != null; next = waiting.poll()) {
             count.addAndGet(-next.size());
-            for (Delta write : next) {
-                ReplicationFields.delta(encoded, ReplicationFields.forLevel(write, level));
-                writes++;
-                if (encoded.size() >= MESSAGE_BYTES) {
-                    send(receivers, writes, encoded);
-                    writes = 0;
-                    encoded = new ByteWriter();
-                }
+            writes.addAll(next);
+        }
+        peers.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                levels::applyAsInt, TreeMap::new, Collectors.toList()))
+                .forEach((level, receivers) -> send(receivers, level, writes));
+    }
+
+    private void send(List<NodeId> receivers, int level, List<Delta> all) {
+        int writes = 0;
+        ByteWriter encoded = new ByteWriter();
+        for (Delta write : all) {
+            ReplicationFields.delta(encoded, ReplicationFields.forLevel(write, level));
+            writes++;
+            if (encoded.size() >= MESSAGE_BYTES) {
+                send(receivers, writes, encoded);
+                writes = 0;
+                encoded = new ByteWriter();
             }
         }
         if (writes > 0) {

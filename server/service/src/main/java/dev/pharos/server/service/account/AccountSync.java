@@ -265,7 +265,7 @@ public final class AccountSync {
             value.ifPresent(one -> next.put(change.item(), one));
         }
         boolean isNew = !items(AccountItem.toView(next)).equals(items(former));
-        if (isNew || made > 0) {
+        if (isNew || made > 0 || (changes.isEmpty() && found.syncedEntry() < view.lastEntry())) {
             tables.recordSync(lastSyncedEntry(view));
         }
         tables.commit();
@@ -281,7 +281,7 @@ public final class AccountSync {
         }
     }
 
-    /** Includes the entries of the adopted changes, unless a person has changed something since. */
+    /** Returns the last audit entry that the tables now contain. */
     private long lastSyncedEntry(AccessView compared) {
         AccessView now = accounts.view();
         return RecentChanges.ofPeopleSince(compared.lastEntry(), now).changes().isEmpty()

@@ -111,7 +111,7 @@ public record ConfigListenService(
                         : selected.content().isReadable()
                                 && !selected.content().md5().equals(listened.md5());
         return isDifferent
-                && (holds.isEndedBy(Optional.ofNullable(selected))
+                && (holds.isBypassedBy(Optional.ofNullable(selected))
                         || (!holds.isHeld(listened.key(), listened.md5())
                                 && !holds.protects(listened.key(), application)));
     }

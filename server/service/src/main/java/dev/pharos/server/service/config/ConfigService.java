@@ -273,7 +273,7 @@ public final class ConfigService {
             Caller caller, ConfigKey key, ConfigReader reader) {
         Optional<ConfigView.SelectedVersion> found = selectStored(caller, key, reader);
         if (!reader.requiresTag()
-                && !listeners.holds().isEndedBy(found)
+                && !listeners.holds().isBypassedBy(found)
                 && listeners.holds().protects(key, () -> Application.of(caller, reader))) {
             throw held(key);
         }

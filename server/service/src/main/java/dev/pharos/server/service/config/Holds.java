@@ -31,7 +31,7 @@ public interface Holds {
      * Returns whether a reader gets a gray release that was published after the loss. That change
      * ends the hold for the readers that it selects.
      */
-    default boolean isEndedBy(Optional<SelectedVersion> selected) {
+    default boolean isBypassedBy(Optional<SelectedVersion> selected) {
         return false;
     }
 

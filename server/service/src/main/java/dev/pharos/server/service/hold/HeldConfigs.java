@@ -116,7 +116,7 @@ public final class HeldConfigs implements Holds {
     }
 
     @Override
-    public boolean isEndedBy(Optional<SelectedVersion> selected) {
+    public boolean isBypassedBy(Optional<SelectedVersion> selected) {
         return selected.flatMap(SelectedVersion::gray).filter(store::isNew).isPresent();
     }
 

@@ -107,7 +107,7 @@ public final class SharedTail {
         return (int) crc.getValue();
     }
 
-    /** Returns x to the power of the number of bits in so many bytes. */
+    /** Returns x^(8 * length) modulo the polynomial of CRC-32. */
     private static int shift(int length) {
         int result = ONE;
         int square = ONE >>> Byte.SIZE;

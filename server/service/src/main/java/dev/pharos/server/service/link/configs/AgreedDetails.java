@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Only that knowledge shows that nobody has edited them at the target. Thread-safe.
  */
 final class AgreedDetails {
-    private final Map<ConfigKey, Integer> hashes = new ConcurrentHashMap<>();
+    private final Map<ConfigKey, String> hashes = new ConcurrentHashMap<>();
 
     /** Records what the two sides have now. */
     void record(ConfigKey key, Optional<Version> one, Optional<Version> other) {
@@ -25,8 +25,8 @@ final class AgreedDetails {
 
     /** Returns the source's content, with the source's details only if that overwrites no edit. */
     Version copyOf(ConfigKey key, Version source, Version target) {
-        Integer known = hashes.get(key);
-        if (known == null ? target.details().isEmpty() : known == hash(target)) {
+        String known = hashes.get(key);
+        if (known == null ? target.details().isEmpty() : known.equals(hash(target))) {
             return source;
         }
         ConfigContent content = source.content();
@@ -35,7 +35,7 @@ final class AgreedDetails {
                 target.metadata());
     }
 
-    private static int hash(Version version) {
-        return version.details().toString().hashCode();
+    private static String hash(Version version) {
+        return ConfigContent.of(version.details().toString(), "", "").md5();
     }
 }
