@@ -103,6 +103,6 @@ export function reasonInWords(reason: EventReason, t: Translate): string {
     case 'REMOVED_BY_OPERATOR':
       return t('An operator has removed the unconfirmed instances');
     case 'ENOUGH_CONFIRMED':
-      return t('The contact with its client was lost, and the service has enough confirmed instances');
+      return t('The contact with its client was lost, and other providers of its Nacos cluster are in contact');
   }
 }

@@ -690,7 +690,8 @@ public final class SettingKeys {
                             "1s..1h"),
                     "How long instances stay visible after a restart of the node, so that their"
                             + " clients have time to reconnect. Unless unconfirmed-max is 0, a"
-                            + " Python or Rust client gets at least its time to return. The node also waits while clients are still"
+                            + " Python or Rust client gets at least its time to return."
+                            + " The node also waits while clients are still"
                             + " reconnecting.");
     public static final SettingKey<Duration> AWAY_GRACE =
             SERVICES.equal(
@@ -703,7 +704,8 @@ public final class SettingKeys {
                             + " long, so that the clients can fail over to another node. The time"
                             + " is counted from the last message that the failed node sent. That"
                             + " message can be up to 2 s older than the failure. Unless"
-                            + " unconfirmed-max is 0, a Python or Rust client gets at least its time to return. The"
+                            + " unconfirmed-max is 0, a Python or Rust client gets at"
+                            + " least its time to return. The"
                             + " cluster also waits while clients are still reconnecting.",
                     "pharos.registry.away-grace");
     public static final SettingKey<Duration> UNCONFIRMED_MAX =
@@ -819,7 +821,10 @@ public final class SettingKeys {
                             PushSettings.STANDARD.windowMax(),
                             Unit.ms,
                             "1ms..60s"),
-                    "The longest wait before a change is pushed. The first change of a quiet service goes out at once. After a push, the wait grows with the number of instances and subscribers, up to this value. A burst of changes also doubles the wait, up to 500 ms.");
+                    "The longest wait before a change is pushed. The first change of a"
+                            + " quiet service goes out at once. After a push, the wait grows with"
+                            + " the number of instances and subscribers, up to this value. A burst"
+                            + " of changes also doubles the wait, up to 500 ms.");
     public static final SettingKey<Duration> PUSH_RETRY_MIN =
             PUSH.free(
                     SettingKey.duration(

@@ -126,8 +126,8 @@ final class EventText {
                     new Phrase("an operator has removed the unconfirmed instances");
             case "ENOUGH_CONFIRMED" ->
                     new Phrase(
-                            "the contact with its client was lost, and the service has"
-                                    + " enough confirmed instances");
+                            "the contact with its client was lost, and other providers of its"
+                                    + " Nacos cluster are in contact");
 
             default -> Phrase.of(reason.text("message", ""));
         };

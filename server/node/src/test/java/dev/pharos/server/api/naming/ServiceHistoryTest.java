@@ -431,8 +431,8 @@ final class ServiceHistoryTest {
         assertThat(laterEventsOfPort(3))
                 .containsExactly(
                         UNCONFIRMED,
-                        "REMOVED the contact with its client was lost, and the service"
-                                + " has enough confirmed instances");
+                        "REMOVED the contact with its client was lost, and other providers"
+                                + " of its Nacos cluster are in contact");
     }
 
     @Test

@@ -89,10 +89,14 @@ public record UnconfirmedCheck(
                         .sorted()
                         .limit(NAMED_MAX)
                         .toList();
-        return proxies.isEmpty()
-                ? new Phrase("the nodes")
-                : new Phrase("the nodes through the proxy or gateway at {addresses}")
-                        .with("addresses", Phrase.list(proxies));
+        if (proxies.isEmpty()) {
+            return new Phrase("the nodes");
+        }
+        Phrase target =
+                all.stream().allMatch(one -> one.proxy().isPresent())
+                        ? new Phrase("the nodes through the proxy or gateway at {addresses}")
+                        : new Phrase("the nodes. Some of them use the proxy at {addresses}");
+        return target.with("addresses", Phrase.list(proxies));
     }
 
     private static Phrase names(List<ServiceName> named, int total) {

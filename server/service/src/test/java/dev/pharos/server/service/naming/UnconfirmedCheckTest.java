@@ -67,6 +67,9 @@ final class UnconfirmedCheckTest implements UnconfirmedInstances {
         keep("carts", Reason.CONNECTIONS_BROKE, 1);
 
         assertThat(check.check().getFirst().remedy())
+                .contains("Some of them use the proxy at 10.0.0.9.");
+        kept.removeFirst();
+        assertThat(check.check().getFirst().remedy())
                 .contains("through the proxy or gateway at 10.0.0.9.");
     }
 

@@ -765,21 +765,22 @@ public enum FindingKind {
     LISTENERS_PENDING(
             WARNING,
             OBSERVER,
-            "some clients ({count} in total) have not listened since they have"
-                    + " connected, so they may miss changes of configurations.\n"
+            "some clients ({count} in total, such as {addresses}) have not listened since"
+                    + " they have connected, so they may miss changes of configurations.\n"
                     + "After a reconnect, the Go SDK before 2.3 waits up to five"
                     + " minutes before it listens again, and the Rust SDK waits one"
-                    + " minute. Some of these clients have the addresses {addresses}",
+                    + " minute",
             "keep these applications running, and wait. Upgrade the Go SDK to 2.3 or later.\n"
                     + "This finding disappears when the clients listen, or when their"
                     + " time is over. A client that only reads causes it too"),
     SUBSCRIBERS_SLOW(
             WARNING,
             OBSERVER,
-            "some clients ({count} in total) do not acknowledge their pushes, so they may use old instance lists or configurations.\n"
-                    + "Some of these clients have the addresses {addresses}",
+            "some clients ({count} in total, such as {addresses}) do not acknowledge their"
+                    + " pushes, so they may use old instance lists or configurations",
             "check whether these applications are frozen, short of CPU, or behind a slow network.\n"
-                    + "The node repeats the pushes, and this finding disappears when the clients answer or disconnect"),
+                    + "The node repeats the pushes, and this finding disappears when"
+                    + " the clients answer or disconnect"),
     RECEIVERS_LOST(
             BROKEN,
             CLUSTER,

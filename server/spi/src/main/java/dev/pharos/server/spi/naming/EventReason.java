@@ -123,9 +123,7 @@ public sealed interface EventReason {
         /** An operator has removed the unconfirmed instance. */
         REMOVED_BY_OPERATOR,
 
-        /**
-         * The service has enough confirmed instances, so it does not need the unconfirmed instance.
-         */
+        /** Other providers of the same service and Nacos cluster are in contact. */
         ENOUGH_CONFIRMED
     }
 }
