@@ -124,6 +124,7 @@ public final class Evidence {
                 .collect(
                         Collectors.groupingBy(
                                 Replica::cluster,
+                                LinkedHashMap::new,
                                 Collectors.collectingAndThen(Collectors.toList(), this::cluster)));
     }
 

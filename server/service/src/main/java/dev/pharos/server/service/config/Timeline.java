@@ -134,17 +134,13 @@ final class Timeline {
      * history entry may undo a recovery, because the user has named that change.
      */
     private Optional<Unknown> recovered() {
+        Phrase reason =
+                new Phrase(
+                        "the store lacked the content of the applications at that time, and"
+                                + " history entry {entry} has recovered it. Choose a time after"
+                                + " that entry");
         return recovery.filter(_ -> cut.isByTime())
-                .map(
-                        row ->
-                                new Unknown(
-                                        Cause.DATA_LOSS,
-                                        new Phrase(
-                                                        "the store lacked the content of the"
-                                                                + " applications at that time, and"
-                                                                + " history entry {entry} has recovered"
-                                                                + " it. Choose a time after that entry")
-                                                .with("entry", row.number())));
+                .map(row -> new Unknown(Cause.DATA_LOSS, reason.with("entry", row.number())));
     }
 
     PastState state(HistoryReach reach, LateRows late) {
