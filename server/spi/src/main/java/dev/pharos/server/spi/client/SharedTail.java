@@ -66,15 +66,17 @@ public final class SharedTail {
     public Gzip gzip(byte[] head) {
         Deflated tail = deflated();
         int blocks = Math.ceilDiv(head.length, STORED_MAX_BYTES);
-        ByteBuffer start = buffer(GZIP_HEADER.length + 5 * blocks + head.length).put(GZIP_HEADER);
+        byte[] first = new byte[GZIP_HEADER.length + 5 * blocks + head.length];
+        ByteBuffer start = writerOf(first).put(GZIP_HEADER);
         for (int from = 0; from < head.length; from += STORED_MAX_BYTES) {
             int length = Math.min(STORED_MAX_BYTES, head.length - from);
             start.put((byte) 0).putShort((short) length).putShort((short) ~length);
             start.put(head, from, length);
         }
         int crc = multiply(crc(head), tail.shift()) ^ tail.crc();
-        byte[] end = buffer(8).putInt(crc).putInt(head.length + bytes.length).array();
-        return new Gzip(start.array(), tail.blocks(), end);
+        byte[] end = new byte[8];
+        writerOf(end).putInt(crc).putInt(head.length + bytes.length);
+        return new Gzip(first, tail.blocks(), end);
     }
 
     private synchronized Deflated deflated() {
@@ -97,8 +99,8 @@ public final class SharedTail {
         }
     }
 
-    private static ByteBuffer buffer(int length) {
-        return ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
+    private static ByteBuffer writerOf(byte[] array) {
+        return ByteBuffer.wrap(array).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     private static int crc(byte[] bytes) {
