@@ -198,7 +198,7 @@ final class LoadedSettingsTest {
                 .isInstanceOf(SettingException.class)
                 .hasMessage(
                         "pharos.push.window-min: 2s (expected: at most pharos.push.window-max,"
-                                + " which is 500ms)");
+                                + " which is 800ms)");
         assertThatThrownBy(() -> of(SettingKeys.PUSH_RETRY_MAX, "100ms"))
                 .hasMessage(
                         "pharos.push.retry-min: 1s (expected: at most pharos.push.retry-max, which"

@@ -130,8 +130,8 @@ record EventJson(Function<NodeId, String> nodeNames) {
             case UNCONFIRMED_TOO_LONG -> "it was unconfirmed for the longest allowed time";
             case REMOVED_BY_OPERATOR -> "an operator has removed the unconfirmed instances";
             case ENOUGH_CONFIRMED ->
-                    "the contact with its client was lost, and the service has enough"
-                            + " confirmed instances";
+                    "the contact with its client was lost, and other providers of its"
+                            + " Nacos cluster are in contact";
         };
     }
 
