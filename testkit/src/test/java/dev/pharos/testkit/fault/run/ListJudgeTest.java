@@ -72,10 +72,10 @@ final class ListJudgeTest {
     }
 
     @Test
-    void aPartitionMayHideTwoThirdsUntilTheNodesHaveCaughtUp() {
+    void aPartitionMayHideAllButOneProviderUntilTheNodesHaveCaughtUp() {
         judge.beginFault(Reach.PARTITION, at(0));
         assertThat(check(Set.of("a", "b"), 1)).isEmpty();
-        assertThat(check(Set.of("a"), 2)).containsExactly(Promise.LIVE_INSTANCES_STAY);
+        assertThat(check(Set.of("a"), 2)).isEmpty();
         assertThat(check(Set.of(), 3)).contains(Promise.NO_EMPTY_SERVICE);
 
         judge.endFault(at(70));
