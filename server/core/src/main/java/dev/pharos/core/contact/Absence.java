@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a node has learned about one lost provider. These facts last until the provider returns,
+ * The facts that a node has learned about one lost provider. They last until the provider returns,
  * even if the other providers leave.
  */
 public final class Absence {

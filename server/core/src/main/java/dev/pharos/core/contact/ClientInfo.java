@@ -1,7 +1,7 @@
 package dev.pharos.core.contact;
 
 /**
- * What the rule must know about the client of a registration. It is replicated and stored with the
+ * The kind and the path of a client, for the rule. Both are replicated and stored with its
  * registration, so that every node reaches the same verdict, also after a restart.
  *
  * @param path the path of an HTTP client. The id of a gRPC client contains its path.
