@@ -18,6 +18,8 @@ final class LostConnectionsTest {
     private final RunningNode node;
     private final List<AutoCloseable> opened = new ArrayList<>();
 
+    private record Provider(RpcProbe client, TcpRelay relay) {}
+
     LostConnectionsTest() throws Exception {
         node = new RunningNode(Settings.standard()).asOperator();
     }
@@ -32,23 +34,28 @@ final class LostConnectionsTest {
 
     @Test
     void removesAProviderIfAnotherConnectionOnItsPathAnswersAPing() throws IOException {
-        register("carts", "127.0.0.21");
-        register("orders", "127.0.0.22").reset();
+        RpcProbe carts = register("carts", "127.0.0.21").client();
+        register("orders", "127.0.0.22").relay().reset();
 
-        await().until(() -> list("orders"), seen -> !seen.contains("127.0.0.22"));
+        await().untilAsserted(
+                        () -> {
+                            // Without an SDK's health checks, this provider would be lost too.
+                            carts.ask("HealthCheckRequest", "{}");
+                            assertThat(list("orders")).doesNotContain("127.0.0.22");
+                        });
         assertThat(list("carts")).contains("127.0.0.21");
     }
 
     @Test
     void keepsAProviderIfTheOtherConnectionOnItsPathHangs() throws IOException {
-        register("carts", "127.0.0.21").dropTraffic();
-        register("orders", "127.0.0.22").endOutput();
+        register("carts", "127.0.0.21").relay().dropTraffic();
+        register("orders", "127.0.0.22").relay().endOutput();
 
         await().until(() -> unconfirmed("orders"), seen -> seen.contains("127.0.0.22"));
         assertThat(list("orders")).contains("\"healthy\":true");
     }
 
-    private TcpRelay register(String service, String ip) throws IOException {
+    private Provider register(String service, String ip) throws IOException {
         TcpRelay relay = new TcpRelay(node.assembly().grpcPort());
         RpcProbe client = RpcProbe.to(relay.port());
         opened.addAll(List.of(client, relay));
@@ -60,7 +67,7 @@ final class LostConnectionsTest {
                         .formatted(service, ip);
         assertThat(RpcProbe.json(client.ask("InstanceRequest", request)))
                 .contains("\"resultCode\":200");
-        return relay;
+        return new Provider(client, relay);
     }
 
     private String list(String service) {
