@@ -34,6 +34,7 @@ final class ArchitectureTest {
     private static final String CONFIG = "dev.pharos.core.config..";
     private static final String CONTACT = "dev.pharos.core.contact..";
     private static final String HOLD = "dev.pharos.core.hold..";
+    private static final String SYNC = "dev.pharos.core.sync..";
     private static final String ENCRYPTION = "dev.pharos.core.encryption..";
     private static final String MEMORY = "dev.pharos.core.memory..";
     private static final String MODEL = "dev.pharos.core.model..";
@@ -92,6 +93,7 @@ final class ArchitectureTest {
     private static final String SERVICE_AGENT = "dev.pharos.server.service.agent..";
     private static final String SERVICE_CONFIG = "dev.pharos.server.service.config..";
     private static final String SERVICE_HOLD = "dev.pharos.server.service.hold..";
+    private static final String SERVICE_SYNC = "dev.pharos.server.service.sync..";
     private static final String SERVICE_ENCRYPTION = "dev.pharos.server.service.encryption..";
     private static final String SERVICE_MCP = "dev.pharos.server.service.mcp..";
     private static final String SERVICE_MEMORY = "dev.pharos.server.service.memory..";
@@ -149,6 +151,7 @@ final class ArchitectureTest {
                 layer(ACCESS).mayUse(COMMAND, CONFIG, MEMORY, MODEL),
                 layer(REVIEW).mayUse(COMMAND, CONFIG, MEMORY, MODEL),
                 layer(HOLD).mayUse(COMMAND, MEMORY, MODEL),
+                layer(SYNC).mayUse(COMMAND, MEMORY, MODEL),
                 layer(LOCK).mayUse(COMMAND, MEMORY, MODEL),
                 layer(WEBHOOK).mayUse(COMMAND, MEMORY, MODEL),
                 layer(CONTACT).mayUse(MODEL),
@@ -265,6 +268,7 @@ final class ArchitectureTest {
                 layer(SERVICE_ACCOUNT).mayUse(SERVICE_LAYOUT, SERVICE_SHARED),
                 layer(SERVICE_CONFIG).mayUse(SERVICE_LAYOUT, SERVICE_MEMORY, SERVICE_SHARED),
                 layer(SERVICE_HOLD).mayUse(SERVICE_CONFIG, SERVICE_SHARED),
+                layer(SERVICE_SYNC).mayUse(SERVICE_REVIEW, SERVICE_CONFIG, SERVICE_SHARED),
                 layer(SERVICE_ENCRYPTION).mayUse(SERVICE_LAYOUT, SERVICE_SHARED),
                 layer(SERVICE_REVIEW).mayUse(SERVICE_LAYOUT, SERVICE_CONFIG, SERVICE_SHARED),
                 layer(SERVICE_RECOVERY).mayUse(SERVICE_HOLD, SERVICE_REVIEW, SERVICE_CONFIG),

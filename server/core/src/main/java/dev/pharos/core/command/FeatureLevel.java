@@ -65,6 +65,11 @@ public record FeatureLevel(int number, Phrase features) {
     public static final FeatureLevel GRAY_CONDITIONS =
             new FeatureLevel(8, new Phrase("conditions on gray releases"));
 
+    public static final FeatureLevel SERVICE_CONDITIONS =
+            new FeatureLevel(8, new Phrase("conditions on services"));
+    public static final FeatureLevel SYNC_RECORDS =
+            new FeatureLevel(8, new Phrase("records of config sync"));
+
     /** A replicated registration names the kind and the path of its client. */
     public static final FeatureLevel CLIENT_INFO =
             new FeatureLevel(8, new Phrase("details of providers"));

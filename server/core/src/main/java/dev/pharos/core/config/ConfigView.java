@@ -1,6 +1,7 @@
 package dev.pharos.core.config;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -55,6 +56,13 @@ public record ConfigView(
             return Optional.empty();
         }
         return formal.map(SelectedVersion::of);
+    }
+
+    /** Returns the digest for an {@link ExpectedVersion}. It covers the gray releases too. */
+    public String digest() {
+        return ExpectedVersion.digestOf(
+                versions(),
+                formal.map(one -> one.metadata().digest(one.content().type())).orElse(""));
     }
 
     /** Returns whether all readers get the same content as before, so that no push is needed. */

@@ -40,6 +40,8 @@ public sealed interface Fault {
         SYNTAX(Phrase.EMPTY),
         /** A promotion that would undo a later publication, and is accepted only by force. */
         OVERTAKEN(Phrase.EMPTY),
+        /** An object that is no longer in its {@link ExpectedVersion}. */
+        CHANGED(Phrase.EMPTY),
         /** A configuration that the store lacks, and of which applications have a copy. */
         HELD(Phrase.EMPTY),
 

@@ -7,6 +7,7 @@ import dev.pharos.core.contact.RetentionRule;
 import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
 import java.util.ArrayList;
@@ -194,6 +195,36 @@ public final class NamingState {
 
     public Outcome apply(PersistentCommand command) {
         return Outcome.of(() -> persistentServices.apply(command));
+    }
+
+    /** Returns whether a command would find its expected version, and changes nothing. */
+    public Outcome check(PersistentCommand.IfUnchanged command) {
+        return Outcome.of(() -> persistentServices.requireUnchanged(command));
+    }
+
+    /**
+     * Returns the command that removes {@code enabled=true} from an override, if the instance has
+     * registered itself as enabled anyway.
+     */
+    public Optional<PersistentCommand> withoutNeedlessEnabling(
+            ServiceName name, Instance.Address at) {
+        ServiceState service = services.get(name);
+        if (service == null
+                || !service.findOverride(at).enabled().orElse(false)
+                || service.isRegisteredAsDisabled(at)) {
+            return Optional.empty();
+        }
+        InstanceOverride now = service.findOverride(at);
+        var rest = new InstanceOverride(Optional.empty(), now.weight(), now.metadata());
+        return Optional.of(
+                new PersistentCommand.IfUnchanged(
+                        new ExpectedVersion(digest(name, at)),
+                        new PersistentCommand.OverrideInstances(name, List.of(at), rest)));
+    }
+
+    /** Returns the digest of an instance for an {@link ExpectedVersion}. */
+    public String digest(ServiceName service, Instance.Address address) {
+        return persistentServices.digest(service, address);
     }
 
     /** Returns the durable state. */

@@ -11,6 +11,7 @@ import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.memory.MemorySize;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Invariant;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
@@ -152,6 +153,29 @@ public sealed interface PersistentCommand extends Command<Outcome> {
                     new Right.Admin(new Phrase("the naming settings")),
                     TRAIL,
                     () -> setting.line(value));
+        }
+    }
+
+    /** Applies a command only if its service or instance is still in the expected version. */
+    record IfUnchanged(ExpectedVersion expected, OfService command) implements PersistentCommand {
+        @Override
+        public long bytes() {
+            return command.bytes();
+        }
+
+        @Override
+        public Declaration declaration() {
+            Declaration inner = command.declaration();
+            return new Declaration(
+                    FeatureLevel.SERVICE_CONDITIONS, inner.right(), inner.audit(), inner.line());
+        }
+
+        /**
+         * The node has already compared the versions, so only a simultaneous write goes unnoticed.
+         */
+        @Override
+        public Command<Outcome> forOlderRelease() {
+            return command.forOlderRelease();
         }
     }
 

@@ -3,6 +3,7 @@ package dev.pharos.core.naming;
 import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -77,7 +79,63 @@ final class PersistentServices {
             case RemoveOverrides remove -> removeOverrides(remove);
             case MarkHealth mark -> markHealth(mark);
             case ChangeSetting set -> settings.set(set.setting(), set.value());
+            case PersistentCommand.IfUnchanged conditional -> {
+                requireUnchanged(conditional);
+                apply(conditional.command());
+            }
         }
+    }
+
+    /** Throws if the service or the instance that a command changes is in another version. */
+    void requireUnchanged(PersistentCommand.IfUnchanged conditional) {
+        ServiceName name = conditional.command().service();
+        String found =
+                switch (conditional.command()) {
+                    case Persist(_, Instance one) ->
+                            persistent(name, one.ip(), one.port()).isPresent()
+                                    ? digest(name, one.address())
+                                    : ExpectedVersion.NONE;
+                    case Unpersist(_, String ip, int port) ->
+                            persistent(name, ip, port)
+                                    .map(one -> digest(name, one.address()))
+                                    .orElse(ExpectedVersion.NONE);
+                    case AdjustOverride adjust -> digest(name, adjust.target());
+                    case OverrideInstances all -> digest(name, all.targets().getFirst());
+                    default ->
+                            Optional.ofNullable(services.get(name))
+                                    .map(ServiceState::definition)
+                                    .orElse(ServiceDefinition.DEFAULT)
+                                    .digest();
+                };
+        conditional.expected().require(found, name.grouped());
+    }
+
+    /**
+     * Returns the digest of an instance. It covers the override and a persistent registration. The
+     * health and the values of an ephemeral registration change without any operator.
+     */
+    String digest(ServiceName name, Instance.Address at) {
+        InstanceOverride override =
+                Optional.ofNullable(services.get(name))
+                        .map(one -> one.findOverride(at))
+                        .orElse(InstanceOverride.NONE);
+        return ExpectedVersion.digestOf(
+                override.enabled(),
+                override.weight(),
+                override.metadata(),
+                persistent(name, at.ip(), at.port())
+                        .map(
+                                one ->
+                                        List.of(
+                                                one.cluster(),
+                                                one.weight(),
+                                                one.enabled(),
+                                                new TreeMap<>(one.metadata()))));
+    }
+
+    private Optional<Instance> persistent(ServiceName name, String ip, int port) {
+        return Optional.ofNullable(services.get(name))
+                .map(one -> one.persistent.get(ClientId.address(ip, port, false)));
     }
 
     EffectiveNamingSettings settings() {

@@ -1,6 +1,7 @@
 package dev.pharos.core.naming;
 
 import dev.pharos.core.memory.MemorySize;
+import dev.pharos.core.model.ExpectedVersion;
 import java.util.Collections;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -41,6 +42,11 @@ public record ServiceDefinition(
                 + MemorySize.of(selector.type())
                 + MemorySize.of(selector.expression())
                 + clusters.values().stream().mapToLong(InstanceCluster::bytes).sum();
+    }
+
+    /** Returns the digest for an {@link ExpectedVersion}. It covers the health checks too. */
+    public String digest() {
+        return ExpectedVersion.digestOf(this);
     }
 
     public ServiceDefinition withClusters(NavigableMap<String, InstanceCluster> clusters) {

@@ -146,6 +146,13 @@ final class ServiceState {
         return nowMillis - emptySinceMillis;
     }
 
+    boolean isRegisteredAsDisabled(Instance.Address at) {
+        return Stream.concat(
+                        persistent.values().stream(),
+                        ephemeral.values().stream().flatMap(one -> one.instances.stream()))
+                .anyMatch(one -> !one.enabled() && one.address().equals(at));
+    }
+
     InstanceOverride findOverride(Instance.Address address) {
         return overrides.orElse(address, InstanceOverride.NONE);
     }

@@ -1,5 +1,6 @@
 package dev.pharos.core.webhook;
 
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import java.util.List;
@@ -50,6 +51,12 @@ public record Webhook(
     /** Returns the scheme, host and port of the URL. This part is safe to show. */
     public String origin() {
         return url.replaceFirst("(?s)^([^/?#]*//)?([^/?#]*@)?([^/?#]*).*", "$1$3");
+    }
+
+    /** Returns the digest for an {@link ExpectedVersion}. It covers only values that are shown. */
+    public String digest() {
+        return ExpectedVersion.digestOf(
+                origin(), format, secret.isEmpty(), kinds, namespaces, language);
     }
 
     /** Leaves out the secret and the path of the URL. */

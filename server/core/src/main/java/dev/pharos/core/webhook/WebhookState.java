@@ -78,7 +78,11 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
         if (!view.wants(WebhookEvent.Kind.CONFIG)) {
             view = view.with(save.start(), view.lastNumber());
         }
-        DeliveryStatus status = before.map(Entry::status).orElse(DeliveryStatus.NONE);
+        // Earlier attempts say nothing about another URL.
+        DeliveryStatus status =
+                before.filter(one -> one.webhook().url().equals(save.webhook().url()))
+                        .map(Entry::status)
+                        .orElse(DeliveryStatus.NONE);
         view = view.with(new Entry(save.webhook(), status.withoutCounts()));
     }
 

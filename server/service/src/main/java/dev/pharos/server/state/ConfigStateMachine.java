@@ -16,6 +16,7 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -526,5 +527,10 @@ public final class ConfigStateMachine implements ConfigReplica {
     /** Returns the namespaces that contain configurations, even if nobody has created them. */
     public Set<Namespace> namespacesInUse() {
         return Set.copyOf(formal.keySet());
+    }
+
+    /** Returns the digest of a configuration for an {@link ExpectedVersion}. */
+    public String digest(ConfigKey key) {
+        return view(key).map(ConfigView::digest).orElse(ExpectedVersion.NONE);
     }
 }

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -56,6 +57,7 @@ public final class NamingStateMachine implements InstanceRecords {
     private final NamingState state;
     private final PushDispatcher dispatcher;
     private final ServiceViews views = new ServiceViews(() -> replica().refMillis());
+    private final List<Consumer<PersistentCommand>> commandListeners = new CopyOnWriteArrayList<>();
     private final UnhealthySince unhealthySince = new UnhealthySince();
     private volatile long bytes;
     private volatile NamingSettings namingSettings = NamingSettings.INITIAL;
@@ -210,22 +212,64 @@ public final class NamingStateMachine implements InstanceRecords {
 
     /** Applies a committed command. */
     public CompletionStage<Outcome> committed(PersistentCommand command) {
-        return queue.deliver(
+        return queue.deliver(() -> apply(command));
+    }
+
+    private Outcome apply(PersistentCommand command) {
+        if (command instanceof PersistentCommand.IfUnchanged conditional) {
+            Outcome checked = state.check(conditional);
+            return checked.equals(Outcome.DONE) ? apply(conditional.command()) : checked;
+        }
+        recorder.hidden().committed(command);
+        if (isPast(command)) {
+            return state.apply(command);
+        }
+        Outcome outcome =
+                publisher.observed(new ChangeSource.Committed(command), () -> state.apply(command));
+        if (outcome.equals(Outcome.DONE)) {
+            unhealthySince.record(command, runtime.millis());
+            commandListeners.forEach(listener -> listener.accept(command));
+        }
+        return outcome;
+    }
+
+    /** Adds a listener for the durable commands that succeed. The listener must not block. */
+    public void addCommandListener(Consumer<PersistentCommand> listener) {
+        commandListeners.add(listener);
+    }
+
+    /** Returns whether a command would find its expected version now. */
+    public CompletionStage<Outcome> check(PersistentCommand.IfUnchanged command) {
+        return queue.post(() -> state.check(command));
+    }
+
+    /** Returns the instances at these addresses with their overrides and digests, at one moment. */
+    public CompletionStage<List<Edited>> edited(ServiceName service, List<Instance> instances) {
+        return queue.post(
                 () -> {
-                    recorder.hidden().committed(command);
-                    if (isPast(command)) {
-                        return state.apply(command);
-                    }
-                    Outcome outcome =
-                            publisher.observed(
-                                    new ChangeSource.Committed(command),
-                                    () -> state.apply(command));
-                    if (outcome.equals(Outcome.DONE)) {
-                        unhealthySince.record(command, runtime.millis());
-                    }
-                    return outcome;
+                    var overrides = state.overrides(service);
+                    Optional<ServiceView> view = state.view(service);
+                    return instances.stream()
+                            .map(
+                                    one ->
+                                            new Edited(
+                                                    view.flatMap(now -> now.find(one.address()))
+                                                            .orElse(one),
+                                                    Optional.ofNullable(
+                                                            overrides.get(one.address())),
+                                                    state.digest(service, one.address())))
+                            .toList();
                 });
     }
+
+    /** See {@link NamingState#withoutNeedlessEnabling}. */
+    public CompletionStage<Optional<PersistentCommand>> withoutNeedlessEnabling(
+            ServiceName service, Instance.Address address) {
+        return queue.post(() -> state.withoutNeedlessEnabling(service, address));
+    }
+
+    /** An instance as clients get it, with the override that an operator has set. */
+    public record Edited(Instance instance, Optional<InstanceOverride> override, String digest) {}
 
     /** Returns whether a command is being replayed at startup or while this node catches up. */
     private boolean isPast(PersistentCommand command) {

@@ -2,6 +2,7 @@ package dev.pharos.server.spi;
 
 import dev.pharos.core.config.Author;
 import dev.pharos.core.model.BuiltInUsers;
+import dev.pharos.core.model.ExpectedVersion;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import java.util.function.Supplier;
  * @param usesAiApi whether the request is about MCP servers, agents, skills or prompts. Permissions
  *     for {@code ai/*} apply only to such requests.
  * @param socketIp the address that the connection comes from, which may be a proxy
+ * @param expected the version of the written object that the caller has seen
  */
 public record Caller(
         String ip,
@@ -33,7 +35,8 @@ public record Caller(
         Optional<String> token,
         Deadline deadline,
         boolean usesAiApi,
-        String socketIp) {
+        String socketIp,
+        ExpectedVersion expected) {
     /**
      * The user name of a caller who has access to the node's data folder. This caller has all
      * rights.
@@ -56,7 +59,17 @@ public record Caller(
 
     /** Creates a caller without an unverified token. */
     public Caller(String ip, String agent, String app, Principal principal, String claimedIp) {
-        this(ip, agent, app, principal, claimedIp, Optional.empty(), Deadline.CLIENT, false, ip);
+        this(
+                ip,
+                agent,
+                app,
+                principal,
+                claimedIp,
+                Optional.empty(),
+                Deadline.CLIENT,
+                false,
+                ip,
+                ExpectedVersion.ANY);
     }
 
     /** Returns the authenticated user, or an empty string if no login is required. */
@@ -79,25 +92,44 @@ public record Caller(
                         sent.get(),
                         deadline,
                         usesAiApi,
-                        socketIp)
+                        socketIp,
+                        expected)
                 : this;
     }
 
     public Caller with(Principal known) {
         return new Caller(
-                ip, agent, app, known, claimedIp, Optional.empty(), deadline, usesAiApi, socketIp);
+                ip,
+                agent,
+                app,
+                known,
+                claimedIp,
+                Optional.empty(),
+                deadline,
+                usesAiApi,
+                socketIp,
+                expected);
     }
 
     public Caller with(Deadline other) {
-        return new Caller(ip, agent, app, principal, claimedIp, token, other, usesAiApi, socketIp);
+        return new Caller(
+                ip, agent, app, principal, claimedIp, token, other, usesAiApi, socketIp, expected);
     }
 
     public Caller inAiApi() {
-        return new Caller(ip, agent, app, principal, claimedIp, token, deadline, true, socketIp);
+        return new Caller(
+                ip, agent, app, principal, claimedIp, token, deadline, true, socketIp, expected);
     }
 
     public Caller from(String socket) {
-        return new Caller(ip, agent, app, principal, claimedIp, token, deadline, usesAiApi, socket);
+        return new Caller(
+                ip, agent, app, principal, claimedIp, token, deadline, usesAiApi, socket, expected);
+    }
+
+    public Caller expecting(ExpectedVersion version) {
+        return new Caller(
+                ip, agent, app, principal, claimedIp, token, deadline, usesAiApi, socketIp,
+                version);
     }
 
     /**

@@ -5,6 +5,7 @@ import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
 import static dev.pharos.server.api.endpoint.Field.text;
 
+import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
@@ -76,7 +77,7 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
                         .async(Responses.okAfter(this::update)),
                 delete(USER, "Removes one version of an agent, or all of its versions")
                         .at(PATHS)
-                        .takes(AGENT, VERSION)
+                        .takes(AGENT, VERSION, VersionDigests.EXPECTED)
                         .async(Responses.okAfter(this::remove)));
     }
 
@@ -106,8 +107,14 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
                         request.get(VERSION),
                         request.get(REGISTRATION));
         JsonObject card = AgentJson.detail(found, request.caller().ip());
-        return Results.object(json -> json.members(card))
-                .withHeader(VersionDigests.HEADER, agents.digest(found.card()));
+        HttpResponse response =
+                Results.object(json -> json.members(card))
+                        .withHeader(VersionDigests.HEADER, agents.digest(found.card()));
+        return request.api() == Api.CONSOLE_V3
+                ? response.withHeader(
+                        VersionDigests.WHOLE_HEADER,
+                        agents.wholeDigest(request.aiCaller(), request.get(AGENT)))
+                : response;
     }
 
     private CompletionStage<?> create(Request request) {
@@ -124,8 +131,7 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
                 request.get(NAMESPACE),
                 card(request),
                 request.get(LATEST),
-                request.get(REGISTRATION).isEmpty(),
-                request.get(VersionDigests.EXPECTED));
+                request.get(REGISTRATION).isEmpty());
     }
 
     private static AgentCard card(Request request) {

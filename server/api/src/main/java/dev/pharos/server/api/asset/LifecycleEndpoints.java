@@ -5,6 +5,7 @@ import static dev.pharos.server.api.asset.AssetParams.VERSION;
 import static dev.pharos.server.api.asset.AssetParams.paths;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.endpoint.VersionDigests.EXPECTED;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
@@ -51,47 +52,47 @@ record LifecycleEndpoints(AssetService assets, Param<AssetName> name, String roo
         return List.of(
                 post(USER, "Puts the draft of a " + noun + " online as the latest version")
                         .at(paths(root + "/submit"))
-                        .takes(name, VERSION)
+                        .takes(name, VERSION, EXPECTED)
                         .answers(String.class, r -> submit(r, true)),
                 post(USER, "Puts the draft of a " + noun + " online")
                         .at(paths(root + "/force-publish"))
-                        .takes(name, VERSION, MOVES_LATEST)
+                        .takes(name, VERSION, MOVES_LATEST, EXPECTED)
                         .answers(String.class, r -> submit(r, r.get(MOVES_LATEST))),
                 post(USER, "Makes a submitted version of a " + noun + " the latest version")
                         .at(paths(root + "/publish"))
-                        .takes(name, REQUIRED_VERSION, MOVES_LATEST)
+                        .takes(name, REQUIRED_VERSION, MOVES_LATEST, EXPECTED)
                         .blocking(r -> change(r, asset -> publish(r, asset))),
                 post(USER, "Lets clients get a version of a " + noun + " again")
                         .at(paths(root + "/online"))
-                        .takes(name, VERSION, IS_WHOLE)
+                        .takes(name, VERSION, IS_WHOLE, EXPECTED)
                         .blocking(r -> change(r, asset -> withStatus(r, asset, Status.ONLINE))),
                 post(USER, "Hides a version of a " + noun + " from clients")
                         .at(paths(root + "/offline"))
-                        .takes(name, VERSION, IS_WHOLE)
+                        .takes(name, VERSION, IS_WHOLE, EXPECTED)
                         .blocking(r -> change(r, asset -> withStatus(r, asset, Status.OFFLINE))),
                 put(USER, "Replaces the labels of a " + noun)
                         .at(paths(root + "/labels"))
-                        .takes(name, LABELS)
+                        .takes(name, LABELS, EXPECTED)
                         .blocking(r -> change(r, asset -> asset.withLabels(r.get(LABELS)))),
                 put(USER, "Moves one label of a " + noun + " to an online version")
                         .at(paths(root + "/label"))
-                        .takes(name, LABEL, REQUIRED_VERSION)
+                        .takes(name, LABEL, REQUIRED_VERSION, EXPECTED)
                         .confirms(this::moveLabel),
                 delete(USER, "Removes one label of a " + noun)
                         .at(paths(root + "/label"))
-                        .takes(name, LABEL)
+                        .takes(name, LABEL, EXPECTED)
                         .confirms(r -> change(r, asset -> asset.withoutLabel(r.get(LABEL)))),
                 put(USER, "Replaces the tags of a " + noun)
                         .at(paths(root + "/biz-tags"))
-                        .takes(name, TAGS)
+                        .takes(name, TAGS, EXPECTED)
                         .blocking(this::replaceTags),
                 delete(USER, "Removes an offline version or the draft of a " + noun)
                         .at(paths(root + "/version"))
-                        .takes(name, REQUIRED_VERSION)
+                        .takes(name, REQUIRED_VERSION, EXPECTED)
                         .blocking(r -> change(r, asset -> asset.without(r.get(REQUIRED_VERSION)))),
                 delete(USER, "Removes the draft of a " + noun)
                         .at(paths(root + "/draft"))
-                        .takes(name)
+                        .takes(name, EXPECTED)
                         .blocking(r -> change(r, Asset::withoutDraft)));
     }
 

@@ -12,6 +12,7 @@ import static dev.pharos.server.api.endpoint.CommonParams.PAGE_NUMBER;
 import static dev.pharos.server.api.endpoint.Field.exact;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.endpoint.VersionDigests.EXPECTED;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.model.CommaList;
@@ -75,7 +76,7 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
                     (number, size) -> Page.Request.of(Math.max(1, number), size < 1 ? 10 : size));
 
     private static final Param<?>[] DRAFT = {
-        PROMPT, NEW_VERSION, TEMPLATE, VARIABLES, BASE, COMMIT_MESSAGE, DESCRIPTION, TAGS
+        PROMPT, NEW_VERSION, TEMPLATE, VARIABLES, BASE, COMMIT_MESSAGE, DESCRIPTION, TAGS, EXPECTED
     };
 
     /**
@@ -113,7 +114,10 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
     }
 
     /** A prompt with its versions, highest number first. */
-    record PromptMeta(@JsonUnwrapped PromptSummary summary, List<PromptVersion> versionDetails) {}
+    record PromptMeta(
+            @JsonUnwrapped PromptSummary summary,
+            List<PromptVersion> versionDetails,
+            String digest) {}
 
     /** A version of a prompt without its template. */
     record PromptVersion(
@@ -198,7 +202,7 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
                                 .blocking(r -> lifecycle.change(r, asset -> described(r, asset))),
                         delete(USER, "Removes a prompt with all its versions")
                                 .at(paths("prompt"))
-                                .takes(PROMPT, AssetParams.VERSION)
+                                .takes(PROMPT, AssetParams.VERSION, EXPECTED)
                                 .confirms(lifecycle::remove));
         return Stream.concat(own, lifecycle.endpoints().stream()).toList();
     }
@@ -233,7 +237,8 @@ public record PromptEndpoints(AssetService assets) implements Endpoints {
                 PromptSummary.of(entry),
                 entry.asset().versions().reversed().stream()
                         .map(one -> PromptVersion.of(entry.name(), one))
-                        .toList());
+                        .toList(),
+                entry.digest());
     }
 
     private PromptDetail detail(Request request, Selector selector) {

@@ -10,6 +10,7 @@ import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
 import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.endpoint.VersionDigests.EXPECTED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -81,7 +82,7 @@ public record SkillEndpoints(AssetService assets, SkillCache cache) implements E
             Optional<Phrase> problem) {}
 
     /** A skill with its versions, highest number first. */
-    record SkillMeta(@JsonUnwrapped SkillSummary summary, List<Version> versions) {}
+    record SkillMeta(@JsonUnwrapped SkillSummary summary, List<Version> versions, String digest) {}
 
     /**
      * The files of one version.
@@ -159,14 +160,14 @@ public record SkillEndpoints(AssetService assets, SkillCache cache) implements E
                                                                 + " instead")),
                         put(USER, "Sets whether the public index lists a skill")
                                 .at(paths("skills/scope"))
-                                .takes(SKILL, SCOPE)
+                                .takes(SKILL, SCOPE, EXPECTED)
                                 .blocking(
                                         r ->
                                                 lifecycle.changeDetails(
                                                         r, one -> one.withScope(r.get(SCOPE)))),
                         delete(USER, "Removes a skill with all its versions")
                                 .at(paths("skills"))
-                                .takes(SKILL, AssetParams.VERSION)
+                                .takes(SKILL, AssetParams.VERSION, EXPECTED)
                                 .blocking(lifecycle::remove));
         return Stream.concat(own, lifecycle.endpoints().stream())
                 .map(one -> one.withErrors(ErrorRule.REASON_AS_MESSAGE))
@@ -199,7 +200,9 @@ public record SkillEndpoints(AssetService assets, SkillCache cache) implements E
     private SkillMeta meta(Request request) {
         Entry entry = assets.get(request.aiCaller(), request.get(SKILL));
         return new SkillMeta(
-                summary(request.aiCaller(), entry), entry.asset().versions().reversed());
+                summary(request.aiCaller(), entry),
+                entry.asset().versions().reversed(),
+                entry.digest());
     }
 
     private SkillSummary summary(Caller caller, Entry entry) {

@@ -11,6 +11,7 @@ import static dev.pharos.server.api.endpoint.Field.exact;
 import static dev.pharos.server.api.endpoint.Field.header;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.endpoint.VersionDigests.EXPECTED;
 
 import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigMetadata;
@@ -126,7 +127,8 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                                 AUTHOR,
                                 ENCRYPTED_KEY,
                                 ACCEPTS_BLANK,
-                                KEPT)
+                                KEPT,
+                                EXPECTED)
                         .async(this::publish),
                 put(USER, "Changes the description and the tags of a configuration")
                         .at("/v3/admin/cs/config/metadata")

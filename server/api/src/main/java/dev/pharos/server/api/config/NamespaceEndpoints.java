@@ -4,6 +4,7 @@ import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.endpoint.VersionDigests.EXPECTED;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.pharos.core.config.NamespaceDefinition;
@@ -17,6 +18,7 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.endpoint.VersionDigests;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.ResultCode;
@@ -91,12 +93,12 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
                                         + " administrators only")
                         .at(PATHS)
                         .alsoFor(ADMIN, ADMIN_PATH)
-                        .takes(ID, NAME, DESC)
+                        .takes(ID, NAME, DESC, EXPECTED)
                         .async(this::update),
                 delete(USER, "Removes a namespace. For administrators only")
                         .at(PATHS)
                         .alsoFor(ADMIN, ADMIN_PATH)
-                        .takes(ID)
+                        .takes(ID, EXPECTED)
                         .async(r -> Responses.done(r, namespaces.remove(r.caller(), r.get(ID)))),
                 get(USER, "Checks whether a namespace with this id has been created")
                         .at("/v3/console/core/namespace/exist")
@@ -117,7 +119,8 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
 
     private HttpResponse detail(Request request) {
         NamespaceDefinition found = namespaces.get(request.caller(), request.get(ANY_ID));
-        return Results.object(json -> write(request, json, found));
+        return Results.object(json -> write(request, json, found))
+                .withHeader(VersionDigests.HEADER, namespaces.digest(found));
     }
 
     private HttpResponse list(Request request) {

@@ -15,6 +15,7 @@ import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.service.Page;
+import dev.pharos.server.service.config.ConfigName;
 import dev.pharos.server.service.config.search.ConfigCompareService;
 import dev.pharos.server.service.config.search.ConfigCompareService.Selection;
 import dev.pharos.server.service.config.search.ConfigPair;
@@ -24,6 +25,7 @@ import java.util.List;
 
 /** Compares the configurations of two namespaces. */
 public record CompareEndpoint(ConfigCompareService comparisons) implements Endpoints {
+    private static final int GRAYS_MAX = 100;
     private static final Phrase STATE_WORDS =
             new Phrase(
                     "one or more of the words missing, extra, different and same, separated by"
@@ -49,8 +51,13 @@ public record CompareEndpoint(ConfigCompareService comparisons) implements Endpo
      *
      * @param counts the number of configurations in each state, whatever the parameter state
      *     selects
+     * @param withGrays the first hundred configurations that have a gray release in one of the
+     *     namespaces. Gray releases are not compared.
      */
-    record Comparison(EnumMap<State, Long> counts, @JsonUnwrapped Page<ConfigPair> page) {}
+    record Comparison(
+            EnumMap<State, Long> counts,
+            List<ConfigName> withGrays,
+            @JsonUnwrapped Page<ConfigPair> page) {}
 
     @Override
     public List<Endpoint> endpoints() {
@@ -72,7 +79,14 @@ public record CompareEndpoint(ConfigCompareService comparisons) implements Endpo
                 all.stream()
                         .filter(one -> wanted.isEmpty() || wanted.contains(one.state()))
                         .toList();
-        return new Comparison(counts, Page.of(shown, request.get(PAGE)));
+        return new Comparison(
+                counts,
+                all.stream()
+                        .filter(ConfigPair::hasGray)
+                        .map(ConfigPair::name)
+                        .limit(GRAYS_MAX)
+                        .toList(),
+                Page.of(shown, request.get(PAGE)));
     }
 
     private static State state(String word) {

@@ -9,6 +9,7 @@ import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
 import static dev.pharos.server.api.endpoint.Field.exact;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.endpoint.VersionDigests.EXPECTED;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -21,6 +22,7 @@ import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -136,6 +138,8 @@ public record ConsoleConfigEndpoints(
                     .optional();
     private static final Param<Long> ROW = text("row").longInteger().required();
 
+    private static final Param<List<Long>> IDS = Field.list("ids").longIntegers().required();
+
     private enum Sort {
         CREATED,
         DATA_ID,
@@ -162,6 +166,7 @@ public record ConsoleConfigEndpoints(
             @JsonUnwrapped ConfigKey key,
             int grayCount,
             String id,
+            String digest,
             String type,
             String appName,
             String desc,
@@ -180,9 +185,45 @@ public record ConsoleConfigEndpoints(
      * An earlier version of a configuration.
      *
      * @param hasDataKey whether a client has encrypted the content
+     * @param hasMetadata false if an old table has not recorded the type, tags and description
      */
     record VersionContent(
-            String content, @JsonUnwrapped ConfigAttributes attributes, boolean hasDataKey) {}
+            String content,
+            @JsonUnwrapped ConfigAttributes attributes,
+            boolean hasDataKey,
+            boolean hasMetadata) {}
+
+    /**
+     * The main version of a configuration.
+     *
+     * @param encryptedDataKey empty unless a client has encrypted the content
+     * @param modifyTime milliseconds since 1970
+     */
+    public record MainVersion(
+            @JsonUnwrapped ConfigKey key,
+            String id,
+            String content,
+            String md5,
+            @JsonUnwrapped ConfigAttributes attributes,
+            String encryptedDataKey,
+            String modifyUser,
+            long modifyTime) {
+        static MainVersion of(Configuration config) {
+            return new MainVersion(
+                    config.key(),
+                    Long.toString(config.id()),
+                    config.content().text(),
+                    config.content().md5(),
+                    ConfigAttributes.of(config.content(), config.metadata()),
+                    config.content().encryptedKey(),
+                    config.modified().author().user(),
+                    config.modified().atMillis());
+        }
+    }
+
+    /** A configuration with its gray releases, as they were at one moment. */
+    public record StoredConfig(
+            String digest, Optional<MainVersion> main, List<GrayVersion> grays) {}
 
     /**
      * A gray release with its content.
@@ -227,8 +268,24 @@ public record ConsoleConfigEndpoints(
                                 "Changes only the given fields of a configuration, or rolls the"
                                         + " configuration back")
                         .at("/v3/console/ops/config")
-                        .takes(KEY, NEW_CONTENT, NEW_TYPE, NEW_METADATA, BASE_ROW, CONDITION)
+                        .takes(
+                                KEY,
+                                NEW_CONTENT,
+                                NEW_TYPE,
+                                NEW_METADATA,
+                                BASE_ROW,
+                                CONDITION,
+                                EXPECTED)
                         .confirms(this::edit),
+                get(USER, "Shows a configuration with its gray releases and its digest")
+                        .atOps("/config")
+                        .takes(KEY)
+                        .loadsContents()
+                        .answers(StoredConfig.class, this::show),
+                post(USER, "Removes configurations by their ids, and keeps their gray releases")
+                        .at("/v3/console/ops/config/remove")
+                        .takes(IDS, EXPECTED)
+                        .confirms(r -> versions.remove(r.caller(), r.get(IDS))),
                 get(USER, "Searches for configurations by a part of their name or content")
                         .at("/v3/console/ops/config/list")
                         .takes(FILTER, INTERNAL, ORDER, PAGE)
@@ -288,6 +345,18 @@ public record ConsoleConfigEndpoints(
         versions.edit(request.caller(), patch, request.get(BASE_ROW));
     }
 
+    private StoredConfig show(Request request) {
+        return configs.find(request.caller(), request.get(KEY))
+                .map(EncodedValue::value)
+                .map(
+                        view ->
+                                new StoredConfig(
+                                        view.digest(),
+                                        view.formal().map(MainVersion::of),
+                                        view.grays().stream().map(GrayVersion::of).toList()))
+                .orElse(new StoredConfig(ExpectedVersion.NONE, Optional.empty(), List.of()));
+    }
+
     private Page<ConfigSummary> list(Request request) {
         Optional<Boolean> internal = request.get(INTERNAL);
         List<Configuration> found =
@@ -306,6 +375,7 @@ public record ConsoleConfigEndpoints(
                 config.key(),
                 lists.grayCount(config.key()),
                 Long.toString(config.id()),
+                lists.digest(config),
                 config.content().type(),
                 config.metadata().app().orElse(""),
                 config.metadata().desc().orElse(""),
@@ -347,7 +417,8 @@ public record ConsoleConfigEndpoints(
         return new VersionContent(
                 body.content().text(),
                 ConfigAttributes.of(body.content(), body.metadata()),
-                !body.content().encryptedKey().isEmpty());
+                !body.content().encryptedKey().isEmpty(),
+                body.hasMetadata());
     }
 
     private ListenerPage listeners(Request request) {

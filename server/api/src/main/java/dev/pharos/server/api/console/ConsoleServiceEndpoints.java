@@ -4,6 +4,7 @@ import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
 import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.endpoint.VersionDigests.EXPECTED;
 import static dev.pharos.server.api.naming.NamingParams.ADDRESS;
 import static dev.pharos.server.api.naming.NamingParams.ADDRESS_FILTER;
 import static dev.pharos.server.api.naming.NamingParams.CLUSTER;
@@ -24,6 +25,7 @@ import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.ErrorRule;
 import dev.pharos.server.api.json.naming.NameExpression;
+import dev.pharos.server.api.naming.NamingParams;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.Page;
@@ -37,21 +39,29 @@ import dev.pharos.server.spi.client.EncodedValue;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Serves services and instances to the web console. The responses show which instances clients can
  * call, and why other instances cannot be called.
+ *
+ * @param unreachableLinks returns the names of the links that cannot confirm their copies
  */
 public record ConsoleServiceEndpoints(
         ServiceCatalogService catalog,
         InstanceService instances,
         InstanceCheckService checks,
         ServiceHistoryService histories,
-        UnconfirmedService unconfirmed)
+        UnconfirmedService unconfirmed,
+        Supplier<Set<String>> unreachableLinks)
         implements Endpoints {
     /**
      * The maximum number of instances on a page. The limit is low because listing an instance may
@@ -64,6 +74,11 @@ public record ConsoleServiceEndpoints(
     private static final Param<Boolean> USED_ONLY =
             text("withInstances").about("lists only services that have instances").flag().or(false);
 
+    private static final Param<Boolean> UNUSABLE_ONLY =
+            text("withoutUsable")
+                    .about("lists only services that have no usable instance")
+                    .flag()
+                    .or(false);
     private static final Param<Optional<InstanceState>> STATE =
             text("state")
                     .about(
@@ -81,6 +96,7 @@ public record ConsoleServiceEndpoints(
                     .about("the default order is by address")
                     .oneOf(InstanceOrder.class)
                     .optional();
+    private static final Param<Double> WEIGHT = text("weight").decimal().or(1.0);
     private static final Param<Boolean> DESCENDING = text("descending").flag().or(false);
 
     private enum InstanceState {
@@ -107,7 +123,7 @@ public record ConsoleServiceEndpoints(
      * @param callableCount the number of instances that are healthy and enabled, and that have a
      *     weight
      * @param unconfirmedCount the number of instances that are listed as healthy although the
-     *     contact with their clients is lost
+     *     contact with their clients, or with the other side of their link, is lost
      * @param isProtected whether the protect threshold is reached, so that clients also get
      *     unhealthy instances
      */
@@ -121,7 +137,10 @@ public record ConsoleServiceEndpoints(
             long unconfirmedCount,
             long persistentCount,
             boolean isProtected) {
-        static ServiceSummary of(ServiceView view, Map<ServiceName, Long> unconfirmed) {
+        static ServiceSummary of(
+                ServiceView view,
+                Map<ServiceName, Long> unconfirmed,
+                Predicate<Instance> isStaleCopy) {
             List<Instance> all = view.instances();
             return new ServiceSummary(
                     view.name(),
@@ -130,7 +149,8 @@ public record ConsoleServiceEndpoints(
                     view.callableCount(),
                     all.stream().filter(one -> !one.enabled()).count(),
                     all.stream().filter(one -> !one.healthy()).count(),
-                    unconfirmed.getOrDefault(view.name(), 0L),
+                    unconfirmed.getOrDefault(view.name(), 0L)
+                            + all.stream().filter(isStaleCopy).count(),
                     all.stream().filter(one -> !one.ephemeral()).count(),
                     InstanceFilter.ALL.of(view).isProtected());
         }
@@ -158,6 +178,7 @@ public record ConsoleServiceEndpoints(
                                 NAME,
                                 GROUP,
                                 USED_ONLY,
+                                UNUSABLE_ONLY,
                                 STATE,
                                 SERVICE_ORDER,
                                 DESCENDING,
@@ -187,10 +208,15 @@ public record ConsoleServiceEndpoints(
                                 INSTANCE_ORDER,
                                 DESCENDING)
                         .answers(InstancePage.class, this::listInstances),
+                post(USER, "Registers a persistent instance")
+                        .at("/v3/console/ops/instance")
+                        .takes(ADDRESS, SERVICE, WEIGHT, NamingParams.METADATA, EXPECTED)
+                        .returns(Form.ONE, Results.Ok.class)
+                        .async(Responses.okAfter(this::addPersistent)),
                 delete(USER, "Deregisters a persistent instance")
                         .at("/v3/console/ops/instance")
                         .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
-                        .takes(ADDRESS, SERVICE)
+                        .takes(ADDRESS, SERVICE, EXPECTED)
                         .returns(Form.ONE, Results.Ok.class)
                         .async(Responses.okAfter(this::removePersistent)),
                 delete(
@@ -198,7 +224,7 @@ public record ConsoleServiceEndpoints(
                                 "Removes the weight, enabled state and metadata that operators have"
                                         + " set for an instance")
                         .at("/v3/console/ops/instance/override")
-                        .takes(SERVICE, ADDRESS)
+                        .takes(SERVICE, ADDRESS, EXPECTED)
                         .returns(Form.ONE, Results.Ok.class)
                         .async(Responses.okAfter(this::resetOverride)));
     }
@@ -223,6 +249,7 @@ public record ConsoleServiceEndpoints(
                         .map(EncodedValue::value)
                         .filter(view -> request.get(NAME).test(view.name().name()))
                         .filter(view -> request.get(GROUP).test(view.name().group()))
+                        .filter(view -> !request.get(UNUSABLE_ONLY) || view.callableCount() == 0)
                         .filter(view -> !needsInstance || hasInstance(request, view))
                         .toList();
         List<ServiceView> sorted =
@@ -266,7 +293,16 @@ public record ConsoleServiceEndpoints(
     private Page<ServiceSummary> page(Request request, List<ServiceView> found) {
         Page<ServiceView> page = Page.of(found, request.get(PAGE));
         Map<ServiceName, Long> counts = unconfirmed.counts(page.items());
-        return page.map(view -> ServiceSummary.of(view, counts));
+        Predicate<Instance> isStaleCopy = staleCopies();
+        return page.map(view -> ServiceSummary.of(view, counts, isStaleCopy));
+    }
+
+    private Predicate<Instance> staleCopies() {
+        Set<String> links = unreachableLinks.get();
+        return one ->
+                one.healthy()
+                        && CopyMark.isOfLink(one)
+                        && links.contains(one.metadata().getOrDefault(CopyMark.ORIGIN_KEY, ""));
     }
 
     private InstancePage listInstances(Request request) {
@@ -279,26 +315,33 @@ public record ConsoleServiceEndpoints(
                         .filter(one -> one.cluster().equals(cluster.name()))
                         .toList();
         Page<Instance> page = Page.of(select(request, all), wanted);
+        Predicate<Instance> isStaleCopy = staleCopies();
         var asked = histories.contacts(request.caller(), view.name(), page.items());
 
         // Start the health checks of all instances before waiting for any result, so that the
         // checks run in parallel.
         var checked = page.map(one -> Map.entry(one, checks.check(view.name(), cluster, one)));
-        var overrides = StageFailures.await(catalog.overrides(request.caller(), view.name()));
+        var edited =
+                StageFailures.await(catalog.edited(request.caller(), view.name(), page.items()))
+                        .stream()
+                        .collect(
+                                Collectors.toMap(
+                                        one -> one.instance().address(),
+                                        one -> one,
+                                        (one, _) -> one));
         var contacts = StageFailures.await(asked);
         return new InstancePage(
-                ServiceSummary.of(view, unconfirmed.counts(List.of(view))),
+                ServiceSummary.of(view, unconfirmed.counts(List.of(view)), isStaleCopy),
                 all.stream().anyMatch(Instance::ephemeral),
                 !all.stream().allMatch(Instance::ephemeral),
                 checked.map(
                         one ->
                                 InstanceStatus.of(
                                         view.name(),
-                                        one.getKey(),
+                                        Objects.requireNonNull(edited.get(one.getKey().address())),
                                         StageFailures.await(one.getValue()),
                                         Optional.ofNullable(contacts.get(one.getKey().address())),
-                                        Optional.ofNullable(overrides.get(one.getKey().address()))
-                                                .filter(_ -> !CopyMark.isOfLink(one.getKey())))));
+                                        isStaleCopy.test(one.getKey()))));
     }
 
     private static List<Instance> select(Request request, List<Instance> all) {
@@ -316,6 +359,15 @@ public record ConsoleServiceEndpoints(
                     case ENABLED -> sorted(byAddress, Instance::enabled);
                 };
         return request.get(DESCENDING) ? sorted.reversed() : sorted;
+    }
+
+    private CompletionStage<?> addPersistent(Request request) {
+        Instance instance =
+                Instance.at(request.get(SERVICE), request.get(ADDRESS))
+                        .withEphemeral(false)
+                        .withWeight(request.get(WEIGHT))
+                        .withMetadata(request.get(NamingParams.METADATA));
+        return instances.register(request.caller(), request.get(SERVICE), instance);
     }
 
     private CompletionStage<?> removePersistent(Request request) {

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.console;
 
 import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.VersionDigests.EXPECTED;
 import static dev.pharos.server.api.transfer.TransferEndpoints.ARCHIVE;
 import static dev.pharos.server.api.transfer.TransferEndpoints.TARGET;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -47,7 +48,7 @@ public final class ImportEndpoint implements Endpoints {
         return List.of(
                 post(USER, "Imports a zip file, and streams the progress as server-sent events")
                         .at("/v3/console/ops/config/import")
-                        .takes(TARGET, ARCHIVE)
+                        .takes(TARGET, ARCHIVE, EXPECTED)
                         .returns(Form.EVENTS, ImportEvent.class)
                         .immediate(this::start),
                 post(USER, "Previews the import of a zip file, without changing anything")

@@ -4,13 +4,14 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.HealthCheckState;
 import dev.pharos.core.naming.HeartbeatPolicy;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.server.api.json.naming.InstanceJson;
 import dev.pharos.server.service.naming.InstanceCheckService.Check;
 import dev.pharos.server.spi.naming.InstanceRecords.Contact;
+import dev.pharos.server.state.NamingStateMachine;
 import java.util.Map;
 import java.util.Optional;
 
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param serviceName the name of the service, with its group as a prefix
  * @param ownedByConnection whether a gRPC client has registered the instance, so that nobody else
  *     can deregister it. Release 0.3 does not send this field.
+ * @param unconfirmedCopy whether the instance is a copy whose link has lost the other side
  */
 @JsonTypeName("Instance")
 public record InstanceStatus(
@@ -41,7 +43,9 @@ public record InstanceStatus(
         Boolean ownedByConnection,
         Optional<LastHeartbeat> lastHeartbeat,
         Optional<LastCheck> lastCheck,
-        Optional<Overrides> override) {
+        Optional<Overrides> override,
+        boolean unconfirmedCopy,
+        Optional<String> digest) {
     /** The last heartbeat. Its time is absent if no reachable node has received a heartbeat. */
     public record LastHeartbeat(Optional<Long> time) {}
 
@@ -58,10 +62,11 @@ public record InstanceStatus(
 
     static InstanceStatus of(
             ServiceName service,
-            Instance instance,
+            NamingStateMachine.Edited edited,
             Check check,
             Optional<Contact> contact,
-            Optional<InstanceOverride> override) {
+            boolean isUnconfirmedCopy) {
+        Instance instance = edited.instance();
         HeartbeatPolicy policy = HeartbeatPolicy.of(instance.metadata());
         Optional<Long> time = contact.flatMap(Contact::atMillis);
         return new InstanceStatus(
@@ -84,6 +89,10 @@ public record InstanceStatus(
                 contact.filter(one -> one.check().isEmpty()).map(_ -> new LastHeartbeat(time)),
                 contact.flatMap(Contact::check)
                         .map(one -> new LastCheck(time.orElse(0L), one.result(), one.httpStatus())),
-                override.map(one -> new Overrides(one.enabled(), one.weight(), one.metadata())));
+                edited.override()
+                        .filter(_ -> !CopyMark.isOfLink(instance))
+                        .map(one -> new Overrides(one.enabled(), one.weight(), one.metadata())),
+                isUnconfirmedCopy,
+                Optional.of(edited.digest()));
     }
 }

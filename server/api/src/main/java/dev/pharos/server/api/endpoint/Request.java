@@ -1,6 +1,7 @@
 package dev.pharos.server.api.endpoint;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.api.http.HttpCall;
@@ -96,7 +97,13 @@ public final class Request {
      * and parameters, as in Nacos 2.5.1.
      */
     public Caller caller() {
-        return caller(call, api, call.principal());
+        Caller caller = caller(call, api, call.principal());
+        for (Object value : values) {
+            if (value instanceof ExpectedVersion expected && !expected.isAny()) {
+                return caller.expecting(expected);
+            }
+        }
+        return caller;
     }
 
     /** Returns the first service or configuration that the parameters name. */

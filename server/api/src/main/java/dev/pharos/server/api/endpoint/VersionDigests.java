@@ -1,21 +1,23 @@
 package dev.pharos.server.api.endpoint;
 
-import dev.pharos.server.service.versioned.ExpectedVersion;
-import java.util.Optional;
+import dev.pharos.core.model.ExpectedVersion;
 
-/** Lets the console save an MCP server or an agent only if nobody else has changed the version. */
+/** Carries an {@link ExpectedVersion} from a read to the write that is based on that read. */
 public final class VersionDigests {
+    /** Carries the digest on Nacos' routes, whose JSON has no field for it. */
     public static final String HEADER = "Pharos-Digest";
 
-    public static final Param<Optional<ExpectedVersion>> EXPECTED =
+    /** Carries the digest of an MCP server or an agent with all its versions, for a removal. */
+    public static final String WHOLE_HEADER = "Pharos-Digest-All";
+
+    /** If an endpoint takes this parameter, {@link Request#caller} has its value. */
+    public static final Param<ExpectedVersion> EXPECTED =
             Field.text("expectedDigest")
                     .about(
-                            "the header "
-                                    + HEADER
-                                    + " of the version that was read, or the word none for a"
-                                    + " new version")
+                            "writes only if the object still has this digest. The word none"
+                                    + " stands for an object that does not exist")
                     .as(ExpectedVersion::new)
-                    .optional();
+                    .or(ExpectedVersion.ANY);
 
     private VersionDigests() {}
 }

@@ -3,6 +3,7 @@ package dev.pharos.server.api.link;
 import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.Access.NEIGHBOUR;
 import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.endpoint.VersionDigests.EXPECTED;
 import static dev.pharos.server.api.link.LinkParams.OPTIONS;
 
 import dev.pharos.core.model.CommaList;
@@ -78,11 +79,11 @@ public record LinkEndpoints(LinkService links, Supplier<String> version) impleme
                         .confirms(r -> links.add(r.caller(), r.get(NAME), r.get(OPTIONS))),
                 put(ADMIN, "Changes only the given options of a link")
                         .atOps("/link")
-                        .takes(NAME, OPTIONS, FORCE)
+                        .takes(NAME, OPTIONS, FORCE, EXPECTED)
                         .confirms(this::change),
                 delete(ADMIN, "Removes a link and its copies of instances")
                         .atOps("/link")
-                        .takes(NAME)
+                        .takes(NAME, EXPECTED)
                         .answers(Removal.class, r -> links.remove(r.caller(), r.get(NAME))),
                 post(ADMIN, "Lets a link overwrite or remove configurations that it has kept")
                         .atOps("/link/overwrite")

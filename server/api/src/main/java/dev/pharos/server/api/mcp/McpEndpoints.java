@@ -8,6 +8,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
@@ -78,7 +79,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                         .async(Responses.okAfter(this::update)),
                 delete(USER, "Removes one version of an MCP server, or all of its versions")
                         .at(PATHS)
-                        .takes(SERVER, VERSION)
+                        .takes(SERVER, VERSION, VersionDigests.EXPECTED)
                         .async(Responses.okAfter(this::remove)));
     }
 
@@ -107,8 +108,13 @@ public record McpEndpoints(McpService servers) implements Endpoints {
         McpService.Detail found =
                 servers.detail(request.aiCaller(), request.get(SERVER), request.get(VERSION));
         JsonObject version = McpJson.detail(found);
-        return Results.object(json -> json.members(version))
-                .withHeader(VersionDigests.HEADER, servers.digest(found));
+        HttpResponse response =
+                Results.object(json -> json.members(version))
+                        .withHeader(VersionDigests.HEADER, servers.digest(found));
+        return request.api() == Api.CONSOLE_V3
+                ? response.withHeader(
+                        VersionDigests.WHOLE_HEADER, servers.wholeDigest(request.aiCaller(), found))
+                : response;
     }
 
     private CompletionStage<?> update(Request request) {
@@ -117,12 +123,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
         var updated =
                 new McpService.Reference(
                         request.get(NAMESPACE), id, Optional.of(sent.specification().name()));
-        return servers.update(
-                request.aiCaller(),
-                updated,
-                sent,
-                request.get(LATEST),
-                request.get(VersionDigests.EXPECTED));
+        return servers.update(request.aiCaller(), updated, sent, request.get(LATEST));
     }
 
     /** Gives a specification without a name the name from the parameter, as Nacos does. */

@@ -3,6 +3,7 @@ package dev.pharos.server.api.naming;
 import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Api.NAMING_V1;
 import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.endpoint.VersionDigests.EXPECTED;
 import static dev.pharos.server.api.naming.NamingParams.ADDRESS;
 import static dev.pharos.server.api.naming.NamingParams.ADJUSTMENT;
 import static dev.pharos.server.api.naming.NamingParams.ENABLED;
@@ -114,7 +115,7 @@ public record InstanceWriteEndpoints(
                         .async(Responses.okAfter(request -> adjust(request, request.get(LASTING)))),
                 adjust.at("/v3/console/ops/instance")
                         .errors(ErrorRule.MISSING_SERVICE_AS_INSTANCE_ERROR)
-                        .takes(ADJUSTMENT)
+                        .takes(ADJUSTMENT, EXPECTED)
                         .returns(Form.ONE, Results.Ok.class)
                         .async(Responses.okAfter(request -> adjust(request, true))),
                 patch(

@@ -97,7 +97,7 @@ public final class NamingParams {
     static final Param<AddressFilter> SEARCHED_ADDRESS =
             text("address").about(ABOUT_FILTER).required().map(AddressFilter::new);
 
-    static final Param<NavigableMap<String, String>> METADATA =
+    public static final Param<NavigableMap<String, String>> METADATA =
             metadata().or(Collections.emptyNavigableMap());
 
     static final Param<Optional<Double>> WEIGHT =

@@ -23,6 +23,7 @@ import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.endpoint.VersionDigests;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.naming.NameExpression;
@@ -138,7 +139,8 @@ public record ServiceReadEndpoints(
         if (request.api() != NAMING_V1) {
             ServiceView view = catalog.get(request.caller(), service);
             return Results.object(
-                    json -> ServiceInfoJson.detail(json, view, request.api() == Api.V2));
+                            json -> ServiceInfoJson.detail(json, view, request.api() == Api.V2))
+                    .withHeader(VersionDigests.HEADER, view.definitionOrDefault().digest());
         }
         Phrase name =
                 new Phrase("{service} in namespace {id}")

@@ -3,6 +3,7 @@ package dev.pharos.server.api.naming;
 import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Api.NAMING_V1;
 import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.endpoint.VersionDigests.EXPECTED;
 import static dev.pharos.server.api.naming.NamingParams.METADATA;
 import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 
@@ -59,11 +60,11 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
                         .async(Responses.okAfter(this::create)),
                 put(APPLICATION, "Changes a service")
                         .at(PATHS)
-                        .takes(SERVICE, CHANGED)
+                        .takes(SERVICE, CHANGED, EXPECTED)
                         .async(Responses.okAfter(this::update)),
                 delete(APPLICATION, "Removes a service that has no instances")
                         .at(PATHS)
-                        .takes(SERVICE)
+                        .takes(SERVICE, EXPECTED)
                         .async(Responses.okAfter(r -> catalog.remove(r.caller(), r.get(SERVICE)))),
                 put(
                                 APPLICATION,
@@ -80,7 +81,8 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
                                 CHECK_PORT,
                                 USES_INSTANCE_PORT,
                                 CHECKER,
-                                METADATA)
+                                METADATA,
+                                EXPECTED)
                         .async(Responses.okAfter(this::updateCluster)));
     }
 

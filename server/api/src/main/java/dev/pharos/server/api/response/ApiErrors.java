@@ -129,7 +129,7 @@ public final class ApiErrors implements ErrorResponder {
 
     private static boolean isConflict(Fault.FailedPrecondition state) {
         return switch (state.topic()) {
-            case MCP_SERVER, MCP_VERSION, AGENT, VERSION, REQUEST, OVERTAKEN, HELD -> true;
+            case MCP_SERVER, MCP_VERSION, AGENT, VERSION, REQUEST, OVERTAKEN, CHANGED, HELD -> true;
             default -> false;
         };
     }

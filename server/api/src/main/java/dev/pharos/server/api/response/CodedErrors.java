@@ -97,6 +97,7 @@ public final class CodedErrors {
                     new Coded(
                                     switch (one.topic()) {
                                         case UNCONFIRMED -> "unconfirmed";
+                                        case CHANGED -> "changed";
                                         case EMPTY_SELECTION -> "not-found";
                                         default -> "failed-precondition";
                                     })

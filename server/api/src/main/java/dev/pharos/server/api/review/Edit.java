@@ -19,6 +19,9 @@ import java.util.Optional;
  * @param keep leaves the configuration unchanged
  * @param baseMd5 the md5 that the configuration must have now, or empty if the configuration must
  *     not exist
+ * @param baseDigest the digest that the configuration must have now. It also covers the metadata
+ *     and the gray releases.
+ * @param fromDigest the digest that the copied configuration must have now
  */
 public record Edit(
         String dataId,
@@ -27,7 +30,9 @@ public record Edit(
         @JsonUnwrapped Source source,
         @JsonInclude(Include.NON_DEFAULT) boolean remove,
         @JsonInclude(Include.NON_DEFAULT) boolean keep,
-        Optional<String> baseMd5) {
+        Optional<String> baseMd5,
+        Optional<String> baseDigest,
+        Optional<String> fromDigest) {
     private static final Optional<String> NONE = Optional.empty();
     private static final Values NO_VALUES = new Values(NONE, NONE, NONE, NONE, NONE, NONE);
     private static final Source NO_SOURCE = new Source(NONE, NONE, NONE);
@@ -92,11 +97,34 @@ public record Edit(
 
     private static Edit of(
             ConfigKey key, Values values, Source source, boolean remove, boolean keep) {
-        return new Edit(key.dataId(), Optional.of(key.group()), values, source, remove, keep, NONE);
+        return new Edit(
+                key.dataId(),
+                Optional.of(key.group()),
+                values,
+                source,
+                remove,
+                keep,
+                NONE,
+                NONE,
+                NONE);
     }
 
     /** Makes the node refuse the edit if the configuration no longer has this md5. */
     public Edit basedOn(String md5) {
-        return new Edit(dataId, groupName, values, source, remove, keep, Optional.of(md5));
+        return new Edit(
+                dataId,
+                groupName,
+                values,
+                source,
+                remove,
+                keep,
+                Optional.of(md5),
+                baseDigest,
+                fromDigest);
+    }
+
+    /** Makes the node refuse the edit if the configuration or its source has another digest. */
+    public Edit seeing(Optional<String> base, Optional<String> from) {
+        return new Edit(dataId, groupName, values, source, remove, keep, baseMd5, base, from);
     }
 }

@@ -5,6 +5,7 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -16,7 +17,9 @@ import dev.pharos.server.service.config.edit.ProposedEdit;
 import dev.pharos.server.service.review.ChangePlanner;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -45,6 +48,7 @@ final class EditsJson {
     static ChangePlanner.Edits read(
             JsonObject body, Namespace namespace, Predicate<ConfigKey> forced) {
         List<ProposedEdit> edits = new ArrayList<>();
+        Map<ConfigKey, ExpectedVersion> seen = new TreeMap<>();
 
         for (JsonObject one : body.objects("changes")) {
             for (String name : one.names()) {
@@ -59,8 +63,18 @@ final class EditsJson {
             ConfigKey key = new ConfigKey(namespace, group, one.text("dataId", ""));
 
             edits.add(edit(key, one));
+            one.text("baseDigest").ifPresent(digest -> seen.put(key, new ExpectedVersion(digest)));
+            if (one.has("fromDigest")) {
+                Namespace from =
+                        one.text("from")
+                                .map(Namespace::of)
+                                .orElseThrow(() -> unusable(key, "fromDigest", "from"));
+                seen.put(
+                        new ConfigKey(from, group, key.dataId()),
+                        new ExpectedVersion(one.text("fromDigest", "")));
+            }
         }
-        return new ChangePlanner.Edits(edits, forced, false);
+        return new ChangePlanner.Edits(edits, forced, false, seen);
     }
 
     private static ProposedEdit edit(ConfigKey key, JsonObject one) {

@@ -4,6 +4,7 @@ import static dev.pharos.server.api.config.ConfigParams.KEY;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Field.exact;
 import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.endpoint.VersionDigests.EXPECTED;
 import static dev.pharos.server.api.review.ReviewParams.RULE;
 
 import dev.pharos.core.config.GrayRelease;
@@ -58,7 +59,7 @@ public record GrayEndpoints(GrayService grays) implements Endpoints {
                                 "Starts a gray release, or extends it to more clients. The clients"
                                         + " are selected by IP address or by percentage")
                         .atOps("/config/gray")
-                        .takes(KEY, RULE, CONTENT)
+                        .takes(KEY, RULE, CONTENT, EXPECTED)
                         .confirms(
                                 r ->
                                         grays.release(
@@ -71,11 +72,11 @@ public record GrayEndpoints(GrayService grays) implements Endpoints {
                                 "Publishes the content of a gray release to all clients, and ends"
                                         + " the gray release")
                         .atOps("/config/gray/promote")
-                        .takes(KEY, NAME, MD5, FORCE)
+                        .takes(KEY, NAME, MD5, FORCE, EXPECTED)
                         .confirms(this::promote),
                 delete(USER, "Stops a gray release")
                         .atOps("/config/gray")
-                        .takes(KEY, NAME)
+                        .takes(KEY, NAME, EXPECTED)
                         .confirms(r -> grays.stop(r.caller(), r.get(KEY), r.get(NAME))));
     }
 

@@ -4,6 +4,7 @@ import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.endpoint.VersionDigests.EXPECTED;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pharos.core.model.CommaList;
@@ -53,7 +54,11 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
      */
     @JsonTypeName("Protection")
     public record ProtectionStatus(
-            Namespace namespaceId, String color, List<String> exemptRoles, boolean exempt) {}
+            Namespace namespaceId,
+            String color,
+            List<String> exemptRoles,
+            boolean exempt,
+            String digest) {}
 
     /** Warnings about a new protection. */
     record ProtectionNotices(List<String> notices, List<String> noticesZh) {}
@@ -75,12 +80,12 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
                                 "Protects a namespace, so that changes need the approval of a"
                                         + " second user")
                         .atOps("/namespace/protection")
-                        .takes(MARKED, COLOR, EXEMPT_ROLES)
+                        .takes(MARKED, COLOR, EXEMPT_ROLES, EXPECTED)
                         .returns(Form.ONE, ProtectionNotices.class)
                         .blocking(this::protect),
                 delete(ADMIN, "Turns off the protection of a namespace")
                         .atOps("/namespace/protection")
-                        .takes(MARKED)
+                        .takes(MARKED, EXPECTED)
                         .confirms(r -> protections.unprotect(r.caller(), r.get(MARKED))),
                 get(USER, "Lists the namespaces that refuse content with syntax errors")
                         .atOps("/namespace/syntax-check")
@@ -104,7 +109,12 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
 
     private ProtectionStatus status(Request r, Protection one) {
         boolean isExempt = protections.isExempt(r.caller(), one.namespace());
-        return new ProtectionStatus(one.namespace(), one.color(), one.exemptRoles(), isExempt);
+        return new ProtectionStatus(
+                one.namespace(),
+                one.color(),
+                one.exemptRoles(),
+                isExempt,
+                ProtectionService.digest(one));
     }
 
     private List<CheckedNamespace> checked(Request r) {

@@ -5,6 +5,7 @@ import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
 import static dev.pharos.server.api.endpoint.Field.jsonObject;
 import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.endpoint.VersionDigests.EXPECTED;
 import static dev.pharos.server.api.review.ReviewParams.ID;
 import static dev.pharos.server.api.review.ReviewParams.REVISION;
 import static dev.pharos.server.api.review.ReviewParams.RULE;
@@ -14,6 +15,7 @@ import static dev.pharos.server.api.transfer.TransferEndpoints.TARGET;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest;
@@ -128,14 +130,30 @@ public record RequestEndpoints(
                         .blocking(this::create),
                 post(USER, "Creates a change request from the configurations in a zip file")
                         .atOps("/request/import")
-                        .takes(TARGET, NOTE, FORCE, ARCHIVE)
+                        .takes(TARGET, NOTE, FORCE, ARCHIVE, EXPECTED)
                         .answers(ImportedRequest.class, this::importArchive),
+                post(USER, "Checks whether these changes could be a change request")
+                        .atOps("/request/check")
+                        .takes(NAMESPACE, FORCE, BODY)
+                        .reads(Edit.Edits.class)
+                        .confirms(
+                                r ->
+                                        requests.check(
+                                                r.caller(),
+                                                EditsJson.read(
+                                                        r.get(BODY),
+                                                        r.get(NAMESPACE),
+                                                        r.get(FORCE)))),
+                post(USER, "Checks whether a zip file could be a change request")
+                        .atOps("/request/import/check")
+                        .takes(TARGET, FORCE, ARCHIVE)
+                        .confirms(r -> requests.check(r.caller(), edits(r, preview(r)))),
                 put(
                                 USER,
                                 "Adds changes to a change request, or replaces some of its changes."
                                         + " The change request must then be approved again")
                         .atOps("/request")
-                        .takes(ID, FORCE, BODY)
+                        .takes(ID, FORCE, BODY, EXPECTED)
                         .reads(Edit.Edits.class)
                         .answers(RequestSummary.class, this::revise),
                 post(USER, "Comments on a change request")
@@ -151,11 +169,11 @@ public record RequestEndpoints(
                                 "Rejects a change request. It stays rejected until its author"
                                         + " revises it")
                         .atOps("/request/reject")
-                        .takes(ID, REASON)
+                        .takes(ID, REASON, EXPECTED)
                         .answers(RequestSummary.class, this::reject),
                 post(USER, "Closes a change request without publishing it")
                         .atOps("/request/withdraw")
-                        .takes(ID)
+                        .takes(ID, EXPECTED)
                         .answers(RequestSummary.class, step(requests::withdraw)),
                 post(USER, "Publishes all changes of a change request atomically")
                         .atOps("/request/publish")
@@ -174,11 +192,11 @@ public record RequestEndpoints(
                                 "Publishes the changes of a change request as a gray release, or"
                                         + " extends that gray release to more clients")
                         .atOps("/request/gray")
-                        .takes(ID, REVISION, RULE)
+                        .takes(ID, REVISION, RULE, EXPECTED)
                         .answers(RequestSummary.class, this::release),
                 delete(USER, "Stops the gray release of a change request")
                         .atOps("/request/gray")
-                        .takes(ID)
+                        .takes(ID, EXPECTED)
                         .answers(RequestSummary.class, step(requests::stopGray)));
     }
 
@@ -238,11 +256,20 @@ public record RequestEndpoints(
         return Results.of(json -> json.message("data", created));
     }
 
+    private ImportPreview preview(Request r) {
+        return transfers.preview(r.get(ARCHIVE), r.caller(), r.get(TARGET));
+    }
+
+    private static ChangePlanner.Edits edits(Request r, ImportPreview preview) {
+        return new ChangePlanner.Edits(preview.edits(), r.get(FORCE), true, preview.seen());
+    }
+
     private ImportedRequest importArchive(Request r) {
-        ImportPreview preview = transfers.preview(r.get(ARCHIVE), r.caller(), r.get(TARGET));
-        var edits = new ChangePlanner.Edits(preview.edits(), r.get(FORCE), true);
+        ImportPreview preview = preview(r);
+        Caller caller = r.caller().expecting(ExpectedVersion.ANY);
         Optional<ChangeRequest> created =
-                requests.create(r.caller(), r.get(NAMESPACE), r.get(NOTE), edits, Start.REVIEW);
+                requests.create(
+                        caller, r.get(NAMESPACE), r.get(NOTE), edits(r, preview), Start.REVIEW);
         return new ImportedRequest(answer(r, created.orElseThrow()), preview.remarks());
     }
 

@@ -59,7 +59,8 @@ public record RollbackPlan(
                     RequestDetail.Change.of(change, Set.of()),
                     step.past().users(),
                     step.hasGray(),
-                    edit.basedOn(md5(change.before())),
+                    edit.basedOn(md5(change.before()))
+                            .seeing(Optional.of(step.digest()), Optional.empty()),
                     step.part());
         }
 

@@ -208,7 +208,7 @@ final class ArchiveReader {
                         new Phrase("it is listed in {file}, but the zip has no file for it")
                                 .with("file", ArchiveMetadata.FILE));
             }
-            found.forEach(file -> add(file, item));
+            found.forEach(file -> add(file, item, true));
         }
     }
 
@@ -260,11 +260,11 @@ final class ArchiveReader {
             String group = name.get().group();
             String dataId = name.get().dataId();
             String app = applications.getOrDefault(ConfigArchive.applicationKey(group, dataId), "");
-            add(file, Map.of("group", group, "dataId", dataId, "appName", app));
+            add(file, Map.of("group", group, "dataId", dataId, "appName", app), false);
         }
     }
 
-    private void add(PackedFile file, Map<String, String> item) {
+    private void add(PackedFile file, Map<String, String> item, boolean hasMetadata) {
         try {
             String word = item.getOrDefault("type", "");
             entries.add(
@@ -274,7 +274,8 @@ final class ArchiveReader {
                             text(file, item.containsKey(ConfigArchive.HAS_MARK)),
                             ConfigTypes.ofWord(word).orElse(word.strip()),
                             item.getOrDefault("encryptedDataKey", ""),
-                            metadata(name -> Optional.ofNullable(item.get(name)))));
+                            metadata(name -> Optional.ofNullable(item.get(name))),
+                            hasMetadata));
             if (!word.isBlank() && ConfigTypes.ofWord(word).isEmpty()) {
                 remark(
                         Kind.CONVERTED,

@@ -145,7 +145,7 @@ public final class ConfigTransfers {
                 file,
                 target,
                 Progress.UNOBSERVED,
-                (refusal, remarks) -> ImportPreview.of(Optional.of(refusal), List.of(), remarks),
+                ImportPreview::refused,
                 contents ->
                         ImportPreview.of(
                                 Optional.empty(),
@@ -214,11 +214,48 @@ public final class ConfigTransfers {
     /** Copies configurations to new names or to another namespace. Blocks the caller. */
     public TransferOutcome clone(
             List<Selected> selected, Optional<Namespace> source, Caller caller, Target target) {
-        if (selected.isEmpty()) {
-            return TransferOutcome.refused(Refusal.NOTHING_SELECTED, List.of());
-        }
-        if (!imports.isKnown(target.namespace())) {
-            return TransferOutcome.refused(Refusal.NAMESPACE_UNKNOWN, List.of());
+        Sources found = sources(selected, source, caller, target);
+        return found.refusal()
+                .map(refusal -> TransferOutcome.refused(refusal, found.remarks()))
+                .orElseGet(
+                        () ->
+                                TransferOutcome.of(
+                                        Optional.empty(),
+                                        imports.store(
+                                                caller,
+                                                target,
+                                                found.entries(),
+                                                Progress.UNOBSERVED),
+                                        found.remarks(),
+                                        found.leftOut()));
+    }
+
+    /** Previews {@link #clone} without changing anything. Blocks the caller. */
+    public ImportPreview previewClone(List<Selected> selected, Caller caller, Target target) {
+        Sources found = sources(selected, Optional.empty(), caller, target);
+        return found.refusal()
+                .map(refusal -> ImportPreview.refused(refusal, found.remarks()))
+                .orElseGet(
+                        () ->
+                                ImportPreview.of(
+                                        Optional.empty(),
+                                        imports.preview(caller, target, found.entries()),
+                                        found.remarks()));
+    }
+
+    /** The entries of a clone, and the gray releases that it leaves out. */
+    private record Sources(
+            Optional<Refusal> refusal,
+            List<Entry> entries,
+            List<FileRemark> remarks,
+            List<GrayName> leftOut) {}
+
+    private Sources sources(
+            List<Selected> selected, Optional<Namespace> source, Caller caller, Target target) {
+        if (selected.isEmpty() || !imports.isKnown(target.namespace())) {
+            Refusal refusal =
+                    selected.isEmpty() ? Refusal.NOTHING_SELECTED : Refusal.NAMESPACE_UNKNOWN;
+            return new Sources(Optional.of(refusal), List.of(), List.of(), List.of());
         }
         List<Entry> entries = new ArrayList<>();
         List<Configuration> keepingName = new ArrayList<>();
@@ -251,11 +288,11 @@ public final class ConfigTransfers {
                         part ->
                                 entries.add(
                                         Entry.of(part, part.key().group(), part.key().dataId())));
-        if (entries.isEmpty()) {
-            return TransferOutcome.refused(Refusal.EMPTY, remarks);
-        }
-        var report = imports.store(caller, target, entries, Progress.UNOBSERVED);
-        return TransferOutcome.of(Optional.empty(), report, remarks, leftOut);
+        return new Sources(
+                Optional.of(Refusal.EMPTY).filter(_ -> entries.isEmpty()),
+                entries,
+                remarks,
+                leftOut);
     }
 
     /**

@@ -2,6 +2,8 @@ package dev.pharos.server.api.transfer;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
@@ -10,10 +12,12 @@ import dev.pharos.server.api.json.ResultCode;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.api.transfer.TransferOutcome.Refusal;
 import dev.pharos.server.service.config.edit.ProposedEdit;
+import dev.pharos.server.service.config.transfer.ConfigImportService.Plan;
 import dev.pharos.server.service.config.transfer.ImportStep;
 import dev.pharos.server.service.config.transfer.ImportStep.Action;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,23 +25,36 @@ import java.util.Optional;
  * response is not 0, and its message gives the reason.
  *
  * @param counts the number of items with each action
+ * @param digest the value of expectedDigest with which an import does exactly this, or nothing
  * @param refusal why the whole file would be refused
  */
 public record ImportPreview(
         EnumMap<Action, Long> counts,
         List<ImportStep> items,
+        Optional<String> digest,
+        @JsonIgnore Map<ConfigKey, ExpectedVersion> seen,
         @JsonIgnore Optional<Refusal> cause,
         Optional<Phrase> refusal,
         @JsonUnwrapped ImportRemarks remarks) {
-    static ImportPreview of(
-            Optional<Refusal> refusal, List<ImportStep> steps, List<FileRemark> remarks) {
+    static ImportPreview of(Optional<Refusal> refusal, Plan plan, List<FileRemark> remarks) {
+        List<ImportStep> steps = plan.steps();
         EnumMap<Action, Long> counts = new EnumMap<>(Action.class);
         for (Action action : Action.values()) {
             counts.put(action, steps.stream().filter(one -> one.action() == action).count());
         }
 
         return new ImportPreview(
-                counts, steps, refusal, refusal.map(Refusal::phrase), ImportRemarks.of(remarks));
+                counts,
+                steps,
+                Optional.of(plan.digest()),
+                plan.seen(),
+                refusal,
+                refusal.map(Refusal::phrase),
+                ImportRemarks.of(remarks));
+    }
+
+    static ImportPreview refused(Refusal refusal, List<FileRemark> remarks) {
+        return of(Optional.of(refusal), Plan.EMPTY, remarks);
     }
 
     public long count(Action action) {

@@ -53,9 +53,12 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                     .as(TransferEndpoints::policy)
                     .or(ImportPolicy.ABORT);
 
-    /** The destination of an import whose author is the caller. */
+    /** The destination of an import or a clone in Pharos' own API. */
     public static final Param<Target> TARGET =
-            Param.of(NAMESPACE, POLICY, (namespace, policy) -> new Target(namespace, policy, ""));
+            Param.of(
+                    NAMESPACE,
+                    POLICY,
+                    (namespace, policy) -> new Target(namespace, policy, "", false));
 
     private static final Param<String> AUTHOR =
             text("srcUser").formerly("src_user").or("").in(CONFIG_V1, text("src_user").or(""));

@@ -4,6 +4,7 @@ import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACES;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.endpoint.VersionDigests.EXPECTED;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pharos.core.model.CommaList;
@@ -72,6 +73,7 @@ public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
     @JsonTypeName("Webhook")
     public record WebhookStatus(
             String name,
+            String digest,
             String origin,
             Webhook.Format format,
             boolean signed,
@@ -104,11 +106,11 @@ public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
                         .confirms(r -> webhooks.add(r.caller(), r.get(NAME), r.get(VALUES))),
                 put(ADMIN, "Changes only the given settings of a webhook")
                         .atOps("/webhook")
-                        .takes(NAME, VALUES)
+                        .takes(NAME, VALUES, EXPECTED)
                         .confirms(r -> webhooks.change(r.caller(), r.get(NAME), r.get(VALUES))),
                 delete(ADMIN, "Removes a webhook")
                         .atOps("/webhook")
-                        .takes(NAME)
+                        .takes(NAME, EXPECTED)
                         .confirms(r -> webhooks.remove(r.caller(), r.get(NAME))),
                 post(
                                 ADMIN,
@@ -139,6 +141,7 @@ public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
     private static WebhookStatus status(Webhook webhook, DeliveryStatus status, WebhookView view) {
         return new WebhookStatus(
                 webhook.name(),
+                webhook.digest(),
                 webhook.origin(),
                 webhook.format(),
                 !webhook.secret().isEmpty(),

@@ -99,18 +99,36 @@ public final class ApplyOptions {
             Consumer<JsonWriter> members)
             throws IOException {
         if (edits.isEmpty() || onlyShows()) {
+            if (!edits.isEmpty()) {
+                command.ops().check(namespace, edits, forced);
+            }
             return shown(!edits.isEmpty(), command, members);
         }
+        return report(command, submit(command, namespace, edits, forced, defaultNote), members);
+    }
+
+    /** Publishes or proposes the edits. Returns empty if they would change nothing any more. */
+    public Optional<RequestSummary> submit(
+            NodeCommand command,
+            Namespace namespace,
+            List<Edit> edits,
+            Map<String, String> forced,
+            String defaultNote)
+            throws IOException {
         OpsClient ops = command.ops();
 
         new StoredConfigs(ops).warnUnlessCreated(namespace, command);
-        Optional<RequestSummary> made;
         if (applies) {
             ops.requireUnprotected(namespace, REQUEST_INSTEAD);
-            made = ops.publish(namespace, note(defaultNote), edits, forced);
-        } else {
-            made = Optional.of(ops.propose(namespace, note(defaultNote), edits, forced));
+            return ops.publish(namespace, note(defaultNote), edits, forced);
         }
+        return Optional.of(ops.propose(namespace, note(defaultNote), edits, forced));
+    }
+
+    /** Prints the result of {@link #submit}, and returns the exit code. */
+    public int report(
+            NodeCommand command, Optional<RequestSummary> made, Consumer<JsonWriter> members)
+            throws IOException {
         if (made.isEmpty()) {
             command.line(
                     new Phrase(

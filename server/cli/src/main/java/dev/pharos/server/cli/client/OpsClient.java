@@ -257,6 +257,32 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
     private JsonObject sendEdits(
             String method, Map<String, String> query, Optional<String> note, List<Edit> edits)
             throws IOException {
+        return send(
+                method, "/request", query, "application/json", body(note, edits), CHECK_REQUESTS);
+    }
+
+    /** Throws if the node would refuse these edits, so that a preview promises nothing wrong. */
+    public void check(Namespace namespace, List<Edit> edits, Map<String, String> force)
+            throws IOException {
+        Map<String, String> query = Forms.with(force, "namespaceId", namespace.id());
+        check("/request/check", query, "application/json", body(Optional.empty(), edits));
+    }
+
+    /** Throws if the node would refuse a change request with the contents of a zip file. */
+    public void checkImport(Map<String, String> query, byte[] zip) throws IOException {
+        Forms.Upload upload = Forms.upload(zip);
+        check("/request/import/check", query, upload.type(), upload.body());
+    }
+
+    private void check(String path, Map<String, String> query, String type, byte[] body)
+            throws IOException {
+        NodeClient.Response response = node.change("POST", base + path, query, type, body);
+        if (!isUnknownPath(response)) {
+            var _ = accepted(response);
+        }
+    }
+
+    private static byte[] body(Optional<String> note, List<Edit> edits) throws IOException {
         byte[] body = Messages.mapper().writeValueAsBytes(new Edit.Edits(note, edits));
         if (edits.size() > ChangePlanner.CHANGES_MAX || body.length > BODY_BYTES_MAX) {
             throw new PhrasedException(
@@ -269,7 +295,7 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
                             .with("bytes", body.length)
                             .with("limit", ChangePlanner.CHANGES_MAX));
         }
-        return send(method, "/request", query, "application/json", body, CHECK_REQUESTS);
+        return body;
     }
 
     private JsonObject send(
@@ -299,6 +325,10 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
                                             + " configurations, and try again")
                             .with("reason", node.refused(response).phrase()));
         }
+        return accepted(response);
+    }
+
+    private JsonObject accepted(NodeClient.Response response) throws IOException {
         if (response.body().contains(ChangePlanner.PARSES_OR_FORCE.english())) {
             throw new PhrasedException(withForceOptions(node.refused(response).phrase()));
         }
@@ -371,5 +401,14 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
         return response.status() == HttpURLConnection.HTTP_NOT_FOUND
                 ? List.of()
                 : node.object(response).list("pageItems", GrayConfig.class);
+    }
+
+    /** Works like {@link #read}, but returns empty if the node is too old for the path. */
+    public Optional<JsonObject> readIfKnown(String path, Map<String, String> query)
+            throws IOException {
+        NodeClient.Response response = node.find(base + path, query);
+        return isUnknownPath(response)
+                ? Optional.empty()
+                : Optional.of(node.data(envelope(response)));
     }
 }

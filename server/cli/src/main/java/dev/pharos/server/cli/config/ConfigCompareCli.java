@@ -76,6 +76,12 @@ final class ConfigCompareCli implements Callable<Integer> {
                 new Phrase("{different} different, {equal} equal")
                         .with("different", pairs.size())
                         .with("equal", all.size() - pairs.size()));
+        command.noteSome(
+                new Phrase("the gray releases of these configurations were not compared: {files}"),
+                all.stream()
+                        .filter(ConfigPair::hasGray)
+                        .map(one -> one.name().toString())
+                        .toList());
         if (pairs.stream().anyMatch(one -> one.source().isPresent())) {
             String from = Words.quoted(namespaces.from().id());
             String to = Words.quoted(namespaces.to().id());

@@ -13,6 +13,7 @@ import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.service.config.transfer.ImportStep.Action;
+import dev.pharos.server.service.review.ChangePlanner;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,20 +112,37 @@ final class ConfigImportCli implements Callable<Integer> {
                                             + " the zip file (correct or remove them)"));
         }
         boolean differs = preview.count(Action.CREATE) + preview.count(Action.OVERWRITE) > 0;
-        if (!differs || apply.onlyShows()) {
-            return apply.shown(differs, command, shown);
+        if (!differs) {
+            return apply.shown(false, command, shown);
+        }
+        List<ConfigKey> keys =
+                preview.items().stream().map(one -> one.name().in(namespace)).toList();
+        query.putAll(apply.force().parameters(keys, Map.of()));
+        requireOneRequest(preview);
+        if (apply.onlyShows()) {
+            ops.checkImport(query, zip);
+            return apply.shown(true, command, shown);
         }
         if (apply.applies()) {
             ops.requireUnprotected(namespace, ApplyOptions.REQUEST_INSTEAD);
         }
         query.put("note", apply.note("Import " + file.getFileName()));
-        List<ConfigKey> keys =
-                preview.items().stream().map(one -> one.name().in(namespace)).toList();
-        query.putAll(apply.force().parameters(keys, Map.of()));
+        preview.digest().ifPresent(digest -> query.put("expectedDigest", digest));
         ImportedRequest saved = ops.upload("/request/import", query, zip).as(ImportedRequest.class);
         RequestSummary made = apply.applies() ? publish(saved.summary().id()) : saved.summary();
         Record request = apply.applies() ? made : saved;
         return apply.report(command, made, shown.andThen(json -> json.message("request", request)));
+    }
+
+    private static void requireOneRequest(ImportPreview preview) throws IOException {
+        long count = preview.count(Action.CREATE) + preview.count(Action.OVERWRITE);
+        if (count > ChangePlanner.CHANGES_MAX) {
+            throw new PhrasedException(
+                    new Phrase(
+                                    "nothing was imported: {count} configurations would change, but this command takes at most {limit} (import the file in the web console, or export each group into its own file)")
+                            .with("count", count)
+                            .with("limit", ChangePlanner.CHANGES_MAX));
+        }
     }
 
     private RequestSummary publish(long id) throws IOException {

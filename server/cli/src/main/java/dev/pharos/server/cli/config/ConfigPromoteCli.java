@@ -90,7 +90,8 @@ final class ConfigPromoteCli implements Callable<Integer> {
             keys.add(key);
             edits.add(
                     Edit.copy(key, namespaces.from(), pair.source().orElseThrow().md5())
-                            .basedOn(base));
+                            .basedOn(base)
+                            .seeing(pair.targetDigest(), pair.sourceDigest()));
             progress.show(edits.size(), pairs.size());
         }
         String from = namespaces.from().id();

@@ -9,6 +9,7 @@ import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.folder.ConfigFolder;
 import dev.pharos.server.cli.folder.FolderIndex;
 import dev.pharos.server.cli.folder.FolderPull;
+import dev.pharos.server.cli.folder.LastSync;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.Progress;
@@ -74,6 +75,7 @@ final class ConfigPullCli implements Callable<Integer> {
         requireFit(folder);
         OpsClient ops = command.ops();
         Progress progress = command.progress();
+        LastSync last = LastSync.read(ops, folder.namespace());
         SortedMap<ConfigKey, ConfigContent> stored =
                 new StoredConfigs(ops).allForFolder(folder.namespace(), progress);
         FolderPull pull = FolderPull.plan(folder, stored);
@@ -89,7 +91,7 @@ final class ConfigPullCli implements Callable<Integer> {
         }
         boolean writes = overwrites || pull.different().isEmpty();
         if (writes) {
-            pull.write(prunes, progress);
+            pull.write(prunes, last, progress);
             list(new Phrase("overwritten: {file}"), pull.different());
             Phrase stale =
                     prunes ? new Phrase("deleted: {file}") : new Phrase("no configuration: {file}");

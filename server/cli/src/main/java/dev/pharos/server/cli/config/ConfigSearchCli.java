@@ -2,10 +2,13 @@ package dev.pharos.server.cli.config;
 
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.search.TextSearchService.TextHit;
+import dev.pharos.server.service.config.search.TextSearchService.TextSearch;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.text.LineSearch.MatchingLine;
 import java.io.IOException;
@@ -14,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,11 +59,25 @@ final class ConfigSearchCli implements Callable<Integer> {
         }
         Map<String, String> search = new TreeMap<>(Map.of("text", text));
         namespace.ifPresent(id -> search.put("namespaceId", Namespace.of(id).id()));
+        OpsClient ops = command.ops();
+        AtomicLong encrypted = new AtomicLong();
         List<TextHit> found =
-                command.ops().pages("/config/search", search, limit + 1, TextHit.class);
+                NodeClient.pages(
+                        search,
+                        limit + 1,
+                        query -> {
+                            TextSearch page =
+                                    ops.read("/config/search", query).as(TextSearch.class);
+                            encrypted.set(page.encryptedCount());
+                            return page.pageItems();
+                        });
         List<TextHit> hits = found.stream().limit(limit).toList();
         for (TextHit hit : hits) {
-            String name = hit.key().namespace().id() + "/" + Words.name(hit.key());
+            String name =
+                    hit.key().namespace().id()
+                            + "/"
+                            + Words.name(hit.key())
+                            + hit.gray().map(gray -> "@" + gray).orElse("");
             if (hit.lines().isEmpty()) {
                 command.line(new Phrase("{name}: found in the data ID").with("name", name));
             }
@@ -74,13 +92,23 @@ final class ConfigSearchCli implements Callable<Integer> {
                                 .with("count", more));
             }
         }
-        command.result(json -> json.message("configs", hits).flag("hasMore", found.size() > limit));
+        command.result(
+                json ->
+                        json.message("configs", hits)
+                                .flag("hasMore", found.size() > limit)
+                                .number("encryptedCount", encrypted.get()));
         if (found.size() > limit) {
             command.note(
                     new Phrase(
                                     "more configurations match; to see them, set --limit higher"
                                             + " than {limit}")
                             .with("limit", limit));
+        }
+        if (encrypted.get() > 0) {
+            command.note(
+                    new Phrase(
+                                    "the search has left out the contents of {count} secret or encrypted {count:configuration|configurations}")
+                            .with("count", encrypted.get()));
         }
         if (hits.isEmpty()) {
             command.note(

@@ -5,19 +5,27 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.api.review.Edit;
+import dev.pharos.server.api.review.RequestDetail;
+import dev.pharos.server.api.review.RequestSummary;
 import dev.pharos.server.cli.change.ApplyOptions;
 import dev.pharos.server.cli.change.ContentFile;
 import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.folder.ConfigFolder;
+import dev.pharos.server.cli.folder.LastSync;
 import dev.pharos.server.cli.folder.SyncPlan;
+import dev.pharos.server.cli.folder.SyncRequest;
 import dev.pharos.server.cli.options.NodeCommand;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.Progress;
+import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.service.config.LikePattern;
+import dev.pharos.server.service.review.RequestService;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,19 +51,24 @@ import picocli.CommandLine.Parameters;
                     + " the differences as one change that can be rolled back.",
             "Existing configurations keep their types, descriptions, apps, tags and line endings."
                     + " The command ignores hidden files, editor backup files, and files that are"
-                    + " directly in DIR."
+                    + " directly in DIR.",
+            "The command refuses to undo a change that somebody has made on the node since the last sync."
         },
         footer = {
             "  pharos config pull configs --namespace prod     create the folder once",
             "  pharos config sync configs                      show the differences",
             "  pharos config sync configs --apply --prune --wait --note \"$COMMIT\"",
             "  pharos config sync configs --request 'New pool'",
+            "  pharos config sync configs --drift              find changes outside Git",
             "",
             "Exit codes: 0 no differences, or done; 1 differences found without --apply, or",
             "listeners not up to date; 2 failure, such as a file with a syntax error;",
             "3 the node does not answer."
         })
 final class ConfigSyncCli implements Callable<Integer> {
+
+    private static final Phrase DRIFTED =
+            new Phrase("changed on the node since the last sync: {name}");
 
     @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private ContentFile content = new ContentFile();
@@ -93,9 +106,33 @@ final class ConfigSyncCli implements Callable<Integer> {
                             + " be secret.")
     private boolean isBrief;
 
+    @Option(
+            names = "--exclude",
+            paramLabel = "PATTERN",
+            description =
+                    "Leave out the configurations whose GROUP/DATA_ID matches, such as 'dubbo/*'. You can repeat this option.")
+    private List<String> excluded = new ArrayList<>();
+
+    @Option(
+            names = "--overwrite",
+            paramLabel = "PATTERN",
+            description =
+                    "Undo changes on the node in the configurations whose GROUP/DATA_ID matches. You can repeat this option.")
+    private List<String> overwritten = new ArrayList<>();
+
+    @Option(
+            names = "--drift",
+            description =
+                    "Only list the configurations in which a sync would undo a change on the node. Exit with 1 if there are any.")
+    private boolean listsDrift;
+
     @Override
     public Integer call() throws IOException {
         apply.check();
+        if (listsDrift && !apply.onlyShows()) {
+            throw new PhrasedException(
+                    new Phrase("--drift cannot be used together with --apply or --request"));
+        }
         if (!Files.exists(root)) {
             throw new PhrasedException(
                     new Phrase("there is no folder {folder} (config pull creates it)")
@@ -128,21 +165,136 @@ final class ConfigSyncCli implements Callable<Integer> {
                             .with("folder", root)
                             .with("path", root.resolve("GROUP").resolve("DATA_ID")));
         }
+        folder.files().keySet().removeIf(matching(excluded));
+        stored.keySet().removeIf(matching(excluded));
         SyncPlan plan = SyncPlan.of(folder, stored, content, prunes, progress);
+        LastSync last = LastSync.read(command.ops(), target);
+        List<ConfigKey> drift =
+                plan.drift(last).stream().filter(matching(overwritten).negate()).toList();
+        if (plan.isBlind(last)) {
+            command.note(
+                    new Phrase(
+                            "pharos: warning: no earlier sync or pull of this namespace is recorded, so changes on the node cannot be recognized"));
+        }
+        if (listsDrift) {
+            return listDrift(drift, plan.isBlind(last));
+        }
         Map<String, String> forced =
                 apply.force().parameters(folder.files().keySet(), folder.files());
         plan.print(command, isBrief);
         showGrays(new GrayWarnings(command), folder.namespace(), plan);
-        Consumer<JsonWriter> shown = json -> plan.write(json, isBrief);
-        Optional<Phrase> obstacle = plan.obstacle(apply.force(), removalsMax);
+        Consumer<JsonWriter> shown = json -> plan.write(json.texts("drift", names(drift)), isBrief);
+        Optional<Phrase> obstacle =
+                plan.obstacle(apply.force(), removalsMax).or(() -> refusal(drift));
         if (obstacle.isPresent()) {
             command.result(shown);
             throw new PhrasedException(
                     new Phrase("nothing was changed: {reason}").with("reason", obstacle.get()));
         }
-        List<Edit> edits = plan.differences().stream().map(SyncPlan.Difference::edit).toList();
+        return make(plan, last, forced, shown);
+    }
+
+    private static Predicate<ConfigKey> matching(List<String> patterns) {
+        List<LikePattern> all = patterns.stream().map(LikePattern::new).toList();
+        return key -> all.stream().anyMatch(one -> one.matches(Words.name(key)));
+    }
+
+    private static List<String> names(List<ConfigKey> keys) {
+        return keys.stream().map(Words::name).toList();
+    }
+
+    /** Without an earlier version, each difference may be drift, so the answer is negative too. */
+    private int listDrift(List<ConfigKey> drift, boolean isBlind) {
+        names(drift).forEach(name -> command.line(DRIFTED.with("name", name)));
+        if (drift.isEmpty() && !isBlind) {
+            command.line(new Phrase("a sync would undo no change on the node"));
+        }
+        command.result(json -> json.texts("drift", names(drift)));
+        return drift.isEmpty() && !isBlind ? 0 : ExitCodes.NEGATIVE;
+    }
+
+    private Optional<Phrase> refusal(List<ConfigKey> drift) {
+        names(drift).forEach(name -> command.note(DRIFTED.with("name", name)));
+        return drift.stream()
+                .findFirst()
+                .map(
+                        first ->
+                                new Phrase(
+                                                "the sync would undo changes that somebody has made on the node since the last sync; see above (to keep them, copy them into the folder and commit them; to undo one, add --overwrite {name})")
+                                        .with("name", Words.quoted(Words.name(first))));
+    }
+
+    private int make(
+            SyncPlan plan, LastSync last, Map<String, String> forced, Consumer<JsonWriter> shown)
+            throws IOException {
         String note = "Sync " + root.toAbsolutePath().normalize().getFileName();
-        return apply.make(command, target, edits, forced, note, shown);
+        if (plan.edits().isEmpty() || apply.onlyShows()) {
+            if (!apply.onlyShows()) {
+                record(plan, last, 0);
+            }
+            return apply.make(command, last.namespace(), plan.edits(), forced, note, shown);
+        }
+        Optional<RequestSummary> reused =
+                apply.applies() ? Optional.empty() : reuseRequest(plan, last, forced, note);
+        if (reused.isPresent()) {
+            record(plan, last, reused.get().id());
+            command.result(shown.andThen(json -> json.message("request", reused)));
+            return 0;
+        }
+        Optional<RequestSummary> made =
+                apply.submit(command, last.namespace(), plan.edits(), forced, note);
+        record(plan, last, apply.applies() ? 0 : made.orElseThrow().id());
+        return apply.report(command, made, shown);
+    }
+
+    /** Returns the unfinished request of an earlier sync, after bringing it up to date. */
+    private Optional<RequestSummary> reuseRequest(
+            SyncPlan plan, LastSync last, Map<String, String> forced, String note)
+            throws IOException {
+        Predicate<ConfigKey> isSelected = matching(excluded).negate();
+        Optional<Long> id = last.request(isSelected);
+        Optional<RequestDetail> earlier =
+                id.isEmpty() ? Optional.empty() : command.ops().findRequest(id.get());
+        if (earlier.isEmpty()) {
+            return Optional.empty();
+        }
+        SyncRequest request = new SyncRequest(earlier.get(), plan, isSelected);
+        RequestSummary summary = earlier.get().summary();
+        if (request.isCurrent()) {
+            command.line(
+                    new Phrase("request {id} already has these changes, and is {status}")
+                            .with("id", summary.id())
+                            .with("status", summary.status().words()));
+            return Optional.of(summary);
+        }
+        if (!summary.operations().contains(RequestService.Operation.REVISE)) {
+            return Optional.empty();
+        }
+        RequestSummary revised =
+                command.ops()
+                        .revise(
+                                summary.id(),
+                                Optional.of(apply.note(note)),
+                                request.revision(),
+                                forced);
+        command.line(
+                new Phrase("revised request {id} of the last sync; it needs a new review")
+                        .with("id", revised.id()));
+        return Optional.of(revised);
+    }
+
+    /** A failure is only a warning, because the changes are already made. */
+    private void record(SyncPlan plan, LastSync last, long request) {
+        List<ConfigKey> recorded =
+                last.records().keySet().stream().filter(matching(excluded).negate()).toList();
+        try {
+            last.replace(command.ops(), plan.records(request, recorded));
+        } catch (IOException e) {
+            command.note(
+                    new Phrase(
+                                    "pharos: warning: this sync was not recorded, so the next sync may take its changes for drift; run the command again: {reason}")
+                            .with("reason", Phrase.messageOf(e)));
+        }
     }
 
     /**

@@ -21,16 +21,24 @@ import java.util.stream.Collectors;
 
 /**
  * The metadata of a folder that {@code config pull} has written. It records the namespace and the
- * few facts that file names cannot express, such as an unusual type. It contains no checksums, so
- * editing a configuration does not change this metadata.
+ * few facts that file names cannot express, such as an unusual type. It also records the version of
+ * each configuration that the pull has read. Only a pull changes this metadata.
  */
 public final class FolderIndex {
     /** The name of the index file, which is directly in the pulled folder. */
     public static final String FILE = ".pharos";
 
     private static final String VERSION = "1";
+    private static final String PULLED = "pulled/";
 
     private final Properties entries = new Properties();
+
+    /**
+     * The version of a configuration that a pull has read.
+     *
+     * @param synced the md5 that the last sync before that pull had recorded
+     */
+    record Pulled(String md5, String synced) {}
 
     private FolderIndex() {}
 
@@ -87,6 +95,23 @@ public final class FolderIndex {
         return entry("type/" + Words.name(key))
                 .or(() -> ConfigTypes.ofName(key.dataId()))
                 .orElse("text");
+    }
+
+    /** Returns whether the index has versions of this namespace. */
+    boolean hasPulled(Namespace from) {
+        return namespace().equals(Optional.of(from))
+                && entries.stringPropertyNames().stream().anyMatch(name -> name.startsWith(PULLED));
+    }
+
+    Optional<Pulled> pulled(ConfigKey key) {
+        return entry(PULLED + Words.name(key))
+                .filter(_ -> namespace().equals(Optional.of(key.namespace())))
+                .map(text -> text.split("/", -1))
+                .map(parts -> new Pulled(parts[0], parts[parts.length - 1]));
+    }
+
+    void addPulled(ConfigKey key, Pulled version) {
+        entries.setProperty(PULLED + Words.name(key), version.md5() + "/" + version.synced());
     }
 
     boolean isEncrypted(ConfigKey key) {

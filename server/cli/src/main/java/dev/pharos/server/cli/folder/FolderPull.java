@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -64,7 +65,7 @@ public record FolderPull(
     }
 
     /** Writes the index, creates the missing files, and overwrites the files that differ. */
-    public void write(boolean removesStale, Progress progress) throws IOException {
+    public void write(boolean removesStale, LastSync last, Progress progress) throws IOException {
         SortedMap<ConfigKey, Path> written = new TreeMap<>(missing);
         written.putAll(different);
         try {
@@ -77,7 +78,7 @@ public record FolderPull(
             // Write the index first. A file with a long data ID has a shortened name, and only the
             // index has the full data ID. If the pull is interrupted, such a file must already be
             // in the index.
-            replace(folder.root().resolve(FolderIndex.FILE), index(removesStale).text());
+            replace(folder.root().resolve(FolderIndex.FILE), index(removesStale, last).text());
             progress.of(new Phrase("writing {folder}").with("folder", folder.root()));
             int done = 0;
             for (Map.Entry<ConfigKey, ConfigContent> one : stored.entrySet()) {
@@ -96,7 +97,7 @@ public record FolderPull(
         }
     }
 
-    private FolderIndex index(boolean removesStale) {
+    private FolderIndex index(boolean removesStale, LastSync last) {
         FolderIndex index = FolderIndex.of(folder.namespace());
         Map<ConfigKey, Path> files = new TreeMap<>(folder.files());
         files.putAll(missing);
@@ -104,6 +105,12 @@ public record FolderPull(
         files.forEach(
                 (key, file) -> {
                     ConfigContent content = stored.get(key);
+                    if (content != null || !removesStale) {
+                        String md5 = LastSync.md5(key, Optional.ofNullable(content));
+                        index.addPulled(
+                                key,
+                                new FolderIndex.Pulled(md5, key.isCipher() ? "" : last.md5(key)));
+                    }
                     if (content != null) {
                         index.add(key, content.type(), !content.encryptedKey().isEmpty(), file);
                     } else if (!removesStale) {

@@ -6,6 +6,7 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.core.sync.SyncedConfig;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.ai.JsonLayouts;
 import dev.pharos.server.api.review.Edit;
@@ -18,6 +19,7 @@ import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.ConfigName;
 import dev.pharos.server.service.config.edit.ConfigTypes;
+import dev.pharos.server.service.encryption.KeyFile;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,6 +44,9 @@ public final class SyncPlan {
     /** The configurations that have no file and will not be removed. */
     private final List<ConfigKey> withoutFile = new ArrayList<>();
 
+    /** The secrets that have no file. A pull tells its user to keep their files out of Git. */
+    private final List<String> secrets = new ArrayList<>();
+
     /** One message for each file that cannot be published. */
     private final List<Phrase> problems = new ArrayList<>();
 
@@ -60,16 +65,31 @@ public final class SyncPlan {
     /**
      * A planned change of one configuration.
      *
-     * @param kind {@code new}, {@code changed} or {@code removed}
+     * @param before empty for a new configuration
+     * @param after empty for a removal
      */
-    public record Difference(ConfigKey key, String kind, String before, String after, Edit edit) {
+    public record Difference(
+            ConfigKey key,
+            Optional<ConfigContent> before,
+            Optional<ConfigContent> after,
+            Edit edit) {
+        /** Returns {@code new}, {@code changed} or {@code removed}. */
+        public String kind() {
+            return before.isEmpty() ? "new" : after.isEmpty() ? "removed" : "changed";
+        }
+
+        /** Never returns the lines of a secret, because the output often goes into a log. */
         private List<Phrase> lines(boolean isBrief) {
-            return isBrief ? List.of() : LineDiff.between(before, after);
+            return isBrief || key.isCipher()
+                    ? List.of()
+                    : LineDiff.between(
+                            before.map(ConfigContent::text).orElse(""),
+                            after.map(ConfigContent::text).orElse(""));
         }
 
         private void write(JsonWriter json, boolean isBrief) {
             json.text("groupName", key.group()).text("dataId", key.dataId());
-            json.text("change", kind).texts("lines", Words.english(lines(isBrief)));
+            json.text("change", kind()).texts("lines", Words.english(lines(isBrief)));
         }
     }
 
@@ -105,10 +125,12 @@ public final class SyncPlan {
                     if (folder.files().containsKey(key)) {
                         return;
                     }
-                    if (prunes) {
+                    if (KeyFile.isSecretInClear(key, content)) {
+                        plan.secrets.add(Words.name(key));
+                    } else if (prunes) {
                         Edit edit = Edit.removal(key).basedOn(content.md5());
                         plan.differences.add(
-                                new Difference(key, "removed", content.text(), "", edit));
+                                new Difference(key, Optional.of(content), Optional.empty(), edit));
                     } else {
                         plan.withoutFile.add(key);
                     }
@@ -118,6 +140,50 @@ public final class SyncPlan {
 
     public List<Difference> differences() {
         return differences;
+    }
+
+    public List<Edit> edits() {
+        return differences.stream().map(Difference::edit).toList();
+    }
+
+    /** Returns the configurations in which this plan would undo somebody's change. */
+    public List<ConfigKey> drift(LastSync last) {
+        return differences.stream()
+                .filter(one -> last.hasDrifted(one.key(), one.before(), folder.index()))
+                .map(Difference::key)
+                .toList();
+    }
+
+    /** Returns whether the plan replaces contents although it cannot recognize drift. */
+    public boolean isBlind(LastSync last) {
+        return last.isUnknownTo(folder.index()) && count("new") < differences.size();
+    }
+
+    /**
+     * Returns the records for the next sync.
+     *
+     * @param request the change request that proposes this plan, or 0 if the plan is published
+     * @param recorded the configurations of this sync that have a record
+     */
+    public List<SyncedConfig> records(long request, List<ConfigKey> recorded) {
+        Map<ConfigKey, SyncedConfig> all = new TreeMap<>();
+        Stream.concat(
+                        folder.files().keySet().stream(),
+                        recorded.stream().filter(key -> !stored.containsKey(key)))
+                .forEach(
+                        key ->
+                                all.put(
+                                        key,
+                                        new SyncedConfig(
+                                                key,
+                                                LastSync.md5(
+                                                        key, Optional.ofNullable(stored.get(key))),
+                                                0)));
+        for (Difference one : differences) {
+            String md5 = LastSync.md5(one.key(), request == 0 ? one.after() : one.before());
+            all.put(one.key(), new SyncedConfig(one.key(), md5, request));
+        }
+        return List.copyOf(all.values());
     }
 
     private long count(String kind) {
@@ -210,6 +276,8 @@ public final class SyncPlan {
                                     + " or config pull to download them"));
         }
         format.noteSome(
+                new Phrase("these secrets have no file, and are always kept: {files}"), secrets);
+        format.noteSome(
                 new Phrase("the comparison ignores line endings and byte-order marks in: {files}"),
                 adapted);
         String target = folder.namespace().id();
@@ -263,7 +331,7 @@ public final class SyncPlan {
                                 .with("place", place));
             }
         }
-        return ConfigTypes.check(key, content).map(one -> describe(file, one));
+        return ConfigTypes.check(key, content).map(one -> describe(file, one.shownFor(key)));
     }
 
     private static Phrase describe(Path file, SyntaxProblem one) {
@@ -327,6 +395,6 @@ public final class SyncPlan {
                 Edit.put(key, after, now.isEmpty() ? Optional.of(type) : Optional.empty())
                         .basedOn(now.map(ConfigContent::md5).orElse(ConfigContent.NO_MD5));
         differences.add(
-                new Difference(key, now.isEmpty() ? "new" : "changed", before, after, edit));
+                new Difference(key, now, Optional.of(ConfigContent.of(after, type, "")), edit));
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.codec;
 
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;
@@ -69,11 +70,28 @@ final class PersistentCommandCodec {
                 io -> removeOverrides(io, MARKED_OVERRIDES));
         all.add(44, RemoveOverrides.class, io -> removeOverrides(io, OVERRIDES));
         all.add(45, ChangeSetting.class, PersistentCommandCodec::changeSetting);
+        all.add(126, PersistentCommand.IfUnchanged.class, PersistentCommandCodec::ifUnchanged);
         return all;
     }
 
     private static ServiceName service(Fields<? extends OfService> io) {
         return io.field(OfService::service, NamingFields.SERVICE);
+    }
+
+    private static PersistentCommand.IfUnchanged ifUnchanged(
+            Fields<PersistentCommand.IfUnchanged> io) {
+        return new PersistentCommand.IfUnchanged(
+                new ExpectedVersion(io.text(one -> one.expected().digest())),
+                io.field(
+                        PersistentCommand.IfUnchanged::command,
+                        Format.of(COMMANDS::write, PersistentCommandCodec::ofService)));
+    }
+
+    private static OfService ofService(ByteReader in) {
+        if (COMMANDS.read(in.int8(), in) instanceof OfService command) {
+            return command;
+        }
+        throw in.broken("a condition on a command that changes no service");
     }
 
     private static Persist persist(Fields<Persist> io) {

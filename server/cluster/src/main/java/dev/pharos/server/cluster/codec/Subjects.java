@@ -23,7 +23,8 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
                             EncryptionCodec.create(),
                             WebhookCodec.create(),
                             LinkCodec.create(),
-                            HoldCodec.create()));
+                            HoldCodec.create(),
+                            SyncCodec.create()));
 
     private static final int NUMBERS = 256;
     static final String NEWER = " (written by a newer release of Pharos)";

@@ -26,6 +26,7 @@ import dev.pharos.core.lock.Claimant;
 import dev.pharos.core.lock.LockCommand;
 import dev.pharos.core.lock.LockName;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
@@ -40,6 +41,8 @@ import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.core.review.ConfigChange;
 import dev.pharos.core.review.Protection;
 import dev.pharos.core.review.ReviewCommand;
+import dev.pharos.core.sync.SyncCommand;
+import dev.pharos.core.sync.SyncedConfig;
 import dev.pharos.core.webhook.HistoryCursor;
 import dev.pharos.core.webhook.Webhook;
 import dev.pharos.core.webhook.WebhookCommand;
@@ -74,7 +77,13 @@ final class RandomCommands {
     }
 
     Command<?> any() {
-        return switch (random.nextInt(9)) {
+        return switch (random.nextInt(11)) {
+            case 9 ->
+                    new SyncCommand(list(() -> new SyncedConfig(key(), text(), random.nextLong())));
+            case 10 ->
+                    new PersistentCommand.IfUnchanged(
+                            new ExpectedVersion(text()),
+                            new PersistentCommand.UpdateCluster(name(), cluster()));
             case 0 -> config(random.nextInt(CONFIG_TYPES));
             case 1 -> service(random.nextInt(SERVICE_TYPES));
             case 2 -> access(random.nextInt(ACCESS_TYPES));

@@ -32,6 +32,7 @@ record Trends(NodeCore node, RpcDispatcher grpc) {
     Endpoints start() {
         NodeRuntime runtime = node.runtime();
         var losses = new InstanceLosses();
+        node.state().naming().addCommandListener(losses::observe);
         TrendRecorder recorder = new TrendRecorder(() -> measure(losses));
         runtime.every(INTERVAL, runtime.tasks(), recorder::record);
         Function<Long, CompletionStage<List<TrendSample>>> here =

@@ -4,6 +4,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.review.ReviewState;
 import dev.pharos.server.api.console.ChangeStreams;
 import dev.pharos.server.api.console.ClientSearch;
+import dev.pharos.server.api.console.CloneEndpoints;
 import dev.pharos.server.api.console.CompareEndpoint;
 import dev.pharos.server.api.console.ConsoleConfigEndpoints;
 import dev.pharos.server.api.console.ConsoleServiceEndpoints;
@@ -61,6 +62,7 @@ import dev.pharos.server.spi.cluster.MemberHealth;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.finding.Diagnosis;
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.naming.InstanceRecords;
 import dev.pharos.server.spi.naming.UnconfirmedInstances;
 import dev.pharos.server.spi.naming.UnconfirmedRemoval;
@@ -70,10 +72,12 @@ import dev.pharos.server.state.NamingStateMachine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Assembles the statistics, events and endpoints that the web console needs. */
 final class WebConsole {
@@ -253,7 +257,8 @@ final class WebConsole {
                         services.instances(),
                         checks,
                         history,
-                        unconfirmedService()),
+                        unconfirmedService(),
+                        this::unreachableLinks),
                 new ServiceHistoryEndpoints(
                         history, services.catalog(), effects::at, reports::refusals),
                 new UnconfirmedEndpoints(unconfirmedService()),
@@ -269,6 +274,7 @@ final class WebConsole {
                         new TextSearchService(services.namespaces(), configs, access)),
                 new DependencyEndpoint(
                         new DependencyService(access, clients, services.instances())),
+                new CloneEndpoints(transfers),
                 new ImportEndpoint(transfers, node.runtime().tasks()),
                 new ClientSearch(clients, services.instances()));
     }
@@ -302,5 +308,16 @@ final class WebConsole {
                 diagnosis.shownTo(_ -> true),
                 dataAge.withoutLeader().isPresent(),
                 dataAge.withoutDatabase().isPresent());
+    }
+
+    private Set<String> unreachableLinks() {
+        return diagnosis.shownTo(_ -> false).stream()
+                .map(Diagnosis.Entry::finding)
+                .filter(
+                        one ->
+                                one.kind() == FindingKind.LINK_UNREACHABLE
+                                        || one.kind() == FindingKind.LINK_LOGIN_REFUSED)
+                .map(one -> one.placeText().english())
+                .collect(Collectors.toSet());
     }
 }

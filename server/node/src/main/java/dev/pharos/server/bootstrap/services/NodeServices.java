@@ -161,6 +161,7 @@ public record NodeServices(
                                 components.retention().versions(),
                                 () -> began(held.store()),
                                 held.store()::joinedMillis),
+                        stateMachines,
                         log.database().isPresent()),
                 memory);
     }

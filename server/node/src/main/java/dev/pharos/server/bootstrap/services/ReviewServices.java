@@ -2,6 +2,7 @@ package dev.pharos.server.bootstrap.services;
 
 import dev.pharos.core.config.ContentMapping;
 import dev.pharos.core.review.ReviewState;
+import dev.pharos.core.sync.SyncState;
 import dev.pharos.server.api.config.ConfigBodies;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.review.DeliveryEndpoints;
@@ -9,6 +10,7 @@ import dev.pharos.server.api.review.GrayEndpoints;
 import dev.pharos.server.api.review.ProtectionEndpoints;
 import dev.pharos.server.api.review.RequestEndpoints;
 import dev.pharos.server.api.review.RollbackEndpoints;
+import dev.pharos.server.api.review.SyncEndpoints;
 import dev.pharos.server.api.transfer.ConfigTransfers;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.service.CommandWriter;
@@ -30,6 +32,7 @@ import dev.pharos.server.service.review.RequestService;
 import dev.pharos.server.service.review.ReviewLog;
 import dev.pharos.server.service.review.RollbackPlanner;
 import dev.pharos.server.service.review.SafeguardCopy;
+import dev.pharos.server.service.sync.SyncService;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
@@ -47,7 +50,8 @@ public record ReviewServices(
         RequestService requests,
         ProtectionService protections,
         GrayService grays,
-        RollbackPlanner rollbacks) {
+        RollbackPlanner rollbacks,
+        SyncService syncs) {
 
     /**
      * The operator is warned only after this many checks in a row have found a problem. A single
@@ -78,6 +82,7 @@ public record ReviewServices(
             ConfigService configs,
             NamespaceService namespaces,
             PastStates past,
+            StateMachines stateMachines,
             boolean hasDatabase) {
         ReviewLog log = guard.log();
         ApprovedChanges approved = new ApprovedChanges(configs.editor());
@@ -85,10 +90,15 @@ public record ReviewServices(
         RequestPublisher publisher = new RequestPublisher(log, planner, approved);
         RequestGray gray = new RequestGray(log, approved);
         return new ReviewServices(
-                new RequestService(log, guard, planner, approved, publisher, gray),
+                new RequestService(log, guard, planner, approved, publisher, gray, namespaces),
                 new ProtectionService(log, guard, namespaces, hasDatabase),
                 new GrayService(configs, approved, guard),
-                new RollbackPlanner(past, planner, approved));
+                new RollbackPlanner(past, planner, approved),
+                new SyncService(
+                        log.commands(),
+                        stateMachines.of(SyncState.SUBJECT),
+                        guard,
+                        configs.editor().rules()));
     }
 
     /**
@@ -122,6 +132,7 @@ public record ReviewServices(
                 new RollbackEndpoints(rollbacks, bodies),
                 new ProtectionEndpoints(protections),
                 new GrayEndpoints(grays),
+                new SyncEndpoints(syncs),
                 new DeliveryEndpoints(
                         new DeliveryService(effects.configs(), clients, effects), requests));
     }

@@ -1,6 +1,7 @@
 package dev.pharos.server.service.agent;
 
 import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -11,7 +12,6 @@ import dev.pharos.server.service.agent.AgentCard.Registration;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.service.layout.InternalTag;
-import dev.pharos.server.service.versioned.ExpectedVersion;
 import dev.pharos.server.service.versioned.VersionEndpoints;
 import dev.pharos.server.service.versioned.VersionEndpoints.Connection;
 import dev.pharos.server.service.versioned.VersionStore;
@@ -93,6 +93,17 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
         return ExpectedVersion.digestOf(format.text(card));
     }
 
+    /** Returns the digest of an agent with all its versions, which a removal can expect. */
+    public String wholeDigest(Caller caller, AgentName name) {
+        Document index = store.read(caller, name.index());
+        Stream<Document> cards =
+                agent(index, name).stream()
+                        .flatMap(known -> known.versions().numbers().stream())
+                        .map(number -> store.read(caller, name.card(number)));
+        return VersionStore.digest(
+                Stream.concat(Stream.of(index), cards).flatMap(one -> one.config().stream()));
+    }
+
     /**
      * Creates an agent with its first version. Fails with {@code FailedPrecondition} if the agent
      * already exists.
@@ -139,8 +150,7 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
             Namespace namespace,
             AgentCard card,
             boolean isLatest,
-            boolean keepsRegistration,
-            Optional<ExpectedVersion> expected) {
+            boolean keepsRegistration) {
         AgentName name = new AgentName(namespace, card.name());
         return change(
                 caller,
@@ -158,12 +168,15 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
                                     keepsRegistration ? card.with(former) : card,
                                     isLatest);
                     // This check comes last, because the edits detect only later changes.
-                    if (expected.isPresent()) {
+                    if (!caller.expected().isAny()) {
                         Optional<AgentCard> stored =
                                 known.versions()
                                         .find(card.version())
                                         .flatMap(_ -> card(caller, name, card.version()));
-                        expected.get().require(stored.map(this::digest), Topic.AGENT, name.name());
+                        caller.expected()
+                                .require(
+                                        stored.map(this::digest).orElse(ExpectedVersion.NONE),
+                                        name.name());
                     }
                     return edits;
                 });
@@ -211,6 +224,9 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
                             agent(index, name)
                                     .map(known -> removal(caller, index, known, version))
                                     .orElse(List.of());
+                    if (!caller.expected().isAny()) {
+                        caller.expected().require(wholeDigest(caller, name), name.name());
+                    }
                     return version.isPresent() ? listed : withUnlisted(caller, name, listed);
                 });
     }

@@ -51,7 +51,12 @@ public final class AssetService {
      * @param updateTime the time of the last change, in milliseconds since 1970
      * @param problem why the asset cannot be read. The asset then has no versions.
      */
-    public record Entry(AssetName name, Asset asset, long updateTime, Optional<Phrase> problem) {}
+    public record Entry(
+            AssetName name,
+            Asset asset,
+            long updateTime,
+            Optional<Phrase> problem,
+            String digest) {}
 
     /** The version that a client asks for. A number wins over a label. */
     public record Selector(Optional<String> version, Optional<String> label) {
@@ -93,7 +98,12 @@ public final class AssetService {
         try {
             return entry(caller, name, owned);
         } catch (FaultException unreadable) {
-            return new Entry(name, Asset.NEW, 0, Optional.of(unreadable.phrase()));
+            return new Entry(
+                    name,
+                    Asset.NEW,
+                    0,
+                    Optional.of(unreadable.phrase()),
+                    VersionStore.digest(owned.stream()));
         }
     }
 
@@ -109,7 +119,12 @@ public final class AssetService {
 
     private Entry entry(Caller caller, AssetName name, List<Configuration> owned) {
         long changed = owned.stream().mapToLong(one -> one.modified().atMillis()).max().orElse(0);
-        return new Entry(name, store.load(caller, name, owned).asset(), changed, Optional.empty());
+        return new Entry(
+                name,
+                store.load(caller, name, owned).asset(),
+                changed,
+                Optional.empty(),
+                VersionStore.digest(owned.stream()));
     }
 
     private List<Configuration> owned(Caller caller, AssetName name) {
@@ -348,6 +363,7 @@ public final class AssetService {
                 () -> {
                     List<Configuration> owned = owned(caller, name);
                     List<ConfigEdit> edits = store.removal(caller, name, owned);
+                    requireExpected(caller, name);
                     if (owned.isEmpty()) {
                         throw missing(name, Selector.LATEST);
                     }
@@ -366,11 +382,20 @@ public final class AssetService {
                 caller,
                 () -> {
                     AssetStore.Loaded before = store.load(caller, name, owned(caller, name));
+                    requireExpected(caller, name);
                     Asset after = change.apply(before.asset());
                     written.set(after);
                     return store.edits(caller, before, after, drafted);
                 });
         return written.get();
+    }
+
+    /** Call this after reading the state, because an edit detects only changes after that read. */
+    private void requireExpected(Caller caller, AssetName name) {
+        if (!caller.expected().isAny()) {
+            caller.expected()
+                    .require(VersionStore.digest(owned(caller, name).stream()), name.name());
+        }
     }
 
     private static FaultException missing(AssetName name, Selector selector) {

@@ -9,6 +9,7 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -144,8 +145,12 @@ public final class ConfigService {
                 .toList();
     }
 
-    /** Makes several removals, each in its own write. */
+    /** Makes several removals. Each has its own write, unless the caller expects their versions. */
     public CompletionStage<Void> removeAll(Caller caller, List<ConfigEdit.Remove> edits) {
+        if (!caller.expected().isAny()) {
+            return editor.write(
+                    caller, List.<ConfigEdit>copyOf(edits), ConfigEditor.Options.STANDARD);
+        }
         CompletionStage<Void> removed = CompletableFuture.completedStage(null);
         for (ConfigEdit edit : edits) {
             removed = removed.thenCombine(write(caller, edit), (_, _) -> null);
@@ -253,6 +258,11 @@ public final class ConfigService {
     public Optional<EncodedValue<ConfigView>> find(Caller caller, ConfigKey key) {
         log.access().requireRead(caller, key);
         return stateMachine.findConclusively(() -> stateMachine.find(key));
+    }
+
+    /** Returns the digest of a configuration for an {@link ExpectedVersion}. */
+    public String digest(Caller caller, ConfigKey key) {
+        return find(caller, key).map(view -> view.value().digest()).orElse(ExpectedVersion.NONE);
     }
 
     /** Runs a read of data that is stored as configurations. See {@link CatchUpStatus#guard}. */

@@ -4,6 +4,7 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
@@ -57,10 +58,21 @@ public record ConfigVersionService(ConfigService configs) {
                 row.map(number -> asCopy(version(caller, patch.key(), number)));
         StageFailures.await(configs.catchUp());
         Optional<Configuration> current = configs.findFormal(caller, patch.key());
+        caller.expected().require(configs.digest(caller, patch.key()), patch.key());
         ConfigEdit.Patch edit =
                 former.map(body -> new Rollback(body, current).complete(patch)).orElse(patch);
         StageFailures.await(
                 configs.patchWithoutDamage(caller, edit, ConfigEditor.Options.STANDARD));
+    }
+
+    /** Removes the main versions of configurations, and keeps their gray releases. */
+    public void remove(Caller caller, List<Long> ids) {
+        StageFailures.await(configs.catchUp());
+        List<ConfigEdit.Remove> edits = configs.selectForRemoval(caller, ids, Optional.empty());
+        if (edits.isEmpty()) {
+            caller.expected().require(ExpectedVersion.NONE, Phrase.list(ids));
+        }
+        StageFailures.await(configs.removeWithoutDamage(caller, edits));
     }
 
     /** Treats a former version as a copy, so that a rollback does not make a skill public again. */

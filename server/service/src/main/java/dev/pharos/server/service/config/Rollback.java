@@ -5,6 +5,7 @@ import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.server.service.config.edit.ConfigEdit;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -14,7 +15,8 @@ import java.util.function.Function;
  *
  * <ul>
  *   <li>A field that the caller has given is used as it is.
- *   <li>A field that is empty in the earlier version keeps its current value.
+ *   <li>A field that is empty in the earlier version becomes empty. Tables older than Nacos 2.5
+ *       record no type, tags or description, so these fields then keep their current values.
  *   <li>The patch omits the content, the application, the tags or the description if the rollback
  *       would not change that field. An omitted field is not validated. So an existing value that
  *       exceeds a limit does not block the rollback.
@@ -48,13 +50,9 @@ record Rollback(HistoryRow.Body former, Optional<Configuration> current) {
         return ifDifferent(Optional.of(former.content().text()), now);
     }
 
-    /**
-     * Returns the earlier type. A publish without a type stores the default type, so the default
-     * type does not replace the current type.
-     */
     private Optional<String> type() {
         return Optional.of(former.content().type())
-                .filter(type -> current.isEmpty() || !type.equals(ConfigContent.DEFAULT_TYPE));
+                .filter(_ -> current.isEmpty() || former.hasMetadata());
     }
 
     /**
@@ -64,18 +62,19 @@ record Rollback(HistoryRow.Body former, Optional<Configuration> current) {
     private ConfigMetadata complete(ConfigMetadata given) {
         ConfigMetadata hidden = current.isPresent() ? given : former.metadata();
         return new ConfigMetadata(
-                given.app().or(() -> changed(ConfigMetadata::app)),
-                given.tags().or(() -> changed(ConfigMetadata::tags)),
-                given.desc().or(() -> changed(ConfigMetadata::desc)),
+                given.app().or(() -> changed(ConfigMetadata::app, "")),
+                given.tags().or(() -> changed(ConfigMetadata::tags, List.of())),
+                given.desc().or(() -> changed(ConfigMetadata::desc, "")),
                 hidden.use(),
                 hidden.effect(),
                 hidden.schema());
     }
 
-    private <T> Optional<T> changed(Function<ConfigMetadata, Optional<T>> field) {
+    private <T> Optional<T> changed(Function<ConfigMetadata, Optional<T>> field, T empty) {
+        Optional<T> earlier = field.apply(former.metadata().withoutEmpty());
         return ifDifferent(
-                field.apply(former.metadata().withoutEmpty()),
-                current.map(Configuration::metadata).flatMap(field));
+                former.hasMetadata() ? earlier.or(() -> Optional.of(empty)) : earlier,
+                Optional.of(current.map(Configuration::metadata).flatMap(field).orElse(empty)));
     }
 
     private static <T> Optional<T> ifDifferent(Optional<T> earlier, Optional<T> now) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.link.Link;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.link.LinkStatus;
 import java.util.List;
@@ -57,7 +58,23 @@ public sealed interface LinkReport {
             int graceSeconds,
             Link.Direction configurations,
             String localUser,
-            boolean sendSecrets) {
+            boolean sendSecrets,
+            String digest) {
+        /** Returns the digest for an {@link ExpectedVersion}. It does not cover the password. */
+        static String digestOf(Link link) {
+            Link.Connection to = link.connection();
+            return ExpectedVersion.digestOf(
+                    link.site(),
+                    to,
+                    to.trust(),
+                    to.protocol(),
+                    to.grpcOffset(),
+                    to.grpcTls(),
+                    link.scope(),
+                    link.instances(),
+                    link.configs());
+        }
+
         static Options of(Link link) {
             Link.Connection connection = link.connection();
             return new Options(
@@ -75,7 +92,8 @@ public sealed interface LinkReport {
                     link.instances().graceSeconds(),
                     link.configs().direction(),
                     link.configs().localUser(),
-                    link.configs().sendsSecrets());
+                    link.configs().sendsSecrets(),
+                    digestOf(link));
         }
     }
 }

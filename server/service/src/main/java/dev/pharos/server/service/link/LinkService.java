@@ -122,6 +122,7 @@ public record LinkService(
     public void change(Caller caller, String name, UnaryOperator<Link> options, boolean isForced) {
         catchUp(caller);
         Link before = require(name);
+        caller.expected().require(LinkReport.Options.digestOf(before), name);
         Link link = options.apply(before);
         check(link);
         if (!link.connection().equals(before.connection())) {
@@ -155,6 +156,7 @@ public record LinkService(
     public Removal remove(Caller caller, String name) {
         catchUp(caller);
         Link link = require(name);
+        caller.expected().require(LinkReport.Options.digestOf(link), name);
         Optional<LinkStatus> before = status(link, false);
         StageFailures.await(writer.append(caller, new LinkCommand.Save(link.stopped(), false)));
         boolean isClean = awaitCleanup(link);

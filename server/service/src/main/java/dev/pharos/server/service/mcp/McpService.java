@@ -1,5 +1,6 @@
 package dev.pharos.server.service.mcp;
 
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -10,7 +11,6 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
 import dev.pharos.server.service.mcp.McpStore.VersionKey;
 import dev.pharos.server.service.mcp.McpVersionWriter.Change;
-import dev.pharos.server.service.versioned.ExpectedVersion;
 import dev.pharos.server.service.versioned.VersionEndpoints;
 import dev.pharos.server.service.versioned.VersionEndpoints.Client;
 import dev.pharos.server.service.versioned.VersionStore;
@@ -124,6 +124,14 @@ public final class McpService {
         return store.digest(detail.specification(), detail.tools(), detail.resources());
     }
 
+    /** Returns the digest of a server with all its versions, which a removal can expect. */
+    public String wholeDigest(Caller caller, Detail detail) {
+        return store.wholeDigest(
+                caller,
+                new VersionKey(
+                        detail.namespace(), detail.server().id(), detail.specification().number()));
+    }
+
     /**
      * Creates a server with its first version, and returns its id. Fails with {@code
      * FailedPrecondition} if a server with this name exists.
@@ -162,9 +170,7 @@ public final class McpService {
                     Topic.MCP_VERSION, released.title(), new Phrase("it exists already"));
         }
         VersionKey key = new VersionKey(namespace, id, released.number());
-        writer.publish(
-                new Change(caller, key, publication, false, publication.wantsLatest()),
-                Optional.empty());
+        writer.publish(new Change(caller, key, publication, false, publication.wantsLatest()));
         return id;
     }
 
@@ -176,13 +182,9 @@ public final class McpService {
      * not as expected.
      */
     public CompletionStage<Void> update(
-            Caller caller,
-            Reference reference,
-            Publication publication,
-            boolean isLatest,
-            Optional<ExpectedVersion> expected) {
+            Caller caller, Reference reference, Publication publication, boolean isLatest) {
         return versions.afterCatchUp(
-                () -> writer.publish(change(caller, reference, publication, isLatest), expected));
+                () -> writer.publish(change(caller, reference, publication, isLatest)));
     }
 
     private Change change(

@@ -1,11 +1,11 @@
 package dev.pharos.server.service.mcp;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.layout.InternalTag;
 import dev.pharos.server.service.layout.McpNameTag;
-import dev.pharos.server.service.versioned.ExpectedVersion;
 import dev.pharos.server.service.versioned.VersionStore;
 import dev.pharos.server.service.versioned.VersionStore.Document;
 import dev.pharos.server.spi.Caller;
@@ -132,6 +132,26 @@ record McpStore(VersionStore store, McpFormat format) {
     String digest(McpSpecification version, Optional<String> tools, Optional<String> resources) {
         return ExpectedVersion.digestOf(
                 format.text("", version), tools.orElse(""), resources.orElse(""));
+    }
+
+    /** Returns the digest of the server that has this version, with all its versions. */
+    String wholeDigest(Caller caller, VersionKey any) {
+        return server(caller, any.namespace(), any.id())
+                .map(
+                        server ->
+                                ExpectedVersion.digestOf(
+                                        server.latest(),
+                                        server.versions().numbers().stream()
+                                                .map(
+                                                        number ->
+                                                                digest(
+                                                                        caller,
+                                                                        new VersionKey(
+                                                                                any.namespace(),
+                                                                                any.id(),
+                                                                                number)))
+                                                .toList()))
+                .orElse(ExpectedVersion.NONE);
     }
 
     Optional<String> digest(Caller caller, VersionKey key) {

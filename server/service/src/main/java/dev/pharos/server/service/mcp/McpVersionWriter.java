@@ -4,6 +4,7 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
@@ -13,7 +14,6 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
 import dev.pharos.server.service.mcp.McpStore.VersionKey;
-import dev.pharos.server.service.versioned.ExpectedVersion;
 import dev.pharos.server.service.versioned.VersionEndpoints;
 import dev.pharos.server.service.versioned.VersionStore;
 import dev.pharos.server.service.versioned.VersionStore.Document;
@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Publishes and removes versions of MCP servers.
@@ -64,7 +66,7 @@ record McpVersionWriter(
      * Publishes a version. Fails with {@code FailedPrecondition} if another request is publishing
      * the same version.
      */
-    void publish(Change change, Optional<ExpectedVersion> expected) {
+    void publish(Change change) {
         requireWrite(change.caller(), change.key());
         if (change.sent().resources().isPresent()) {
             access.requireWrite(change.caller(), change.key().resources());
@@ -76,13 +78,12 @@ record McpVersionWriter(
             // Checks the endpoints first, so that a refusal changes nothing.
             complete.endpoints().ifPresent(at -> requireEndpoints(change, at.service()));
         }
-        if (expected.isPresent()) {
-            if (change.isListed()) {
-                replace(change, complete, expected.get());
-                return;
-            }
-            expected.get().require(Optional.empty(), Topic.MCP_SERVER, complete.name());
+        requireStorable(change, before, complete);
+        if (!change.caller().expected().isAny() && change.isListed()) {
+            replace(change, complete);
+            return;
         }
+        change.caller().expected().require(ExpectedVersion.NONE, complete.title());
         if (!change.isListed() && before.config().filter(this::isRecent).isPresent()) {
             throw busy(change);
         }
@@ -109,14 +110,13 @@ record McpVersionWriter(
      * Replaces a version that has the expected state. Its documents are written together, because
      * an edit of the tools may leave the description unchanged.
      */
-    private void replace(Change change, McpSpecification complete, ExpectedVersion expected) {
-        versions.change(change.caller(), () -> replacement(change, complete, expected));
+    private void replace(Change change, McpSpecification complete) {
+        versions.change(change.caller(), () -> replacement(change, complete));
         String text = store.format().text(change.key().id(), complete);
         finish(change, complete, ConfigContent.of(text, "", "").md5());
     }
 
-    private List<ConfigEdit> replacement(
-            Change change, McpSpecification complete, ExpectedVersion expected) {
+    private List<ConfigEdit> replacement(Change change, McpSpecification complete) {
         Caller caller = change.caller();
         VersionKey key = change.key();
         List<ConfigEdit> edits = new ArrayList<>();
@@ -128,7 +128,8 @@ record McpVersionWriter(
         change.sent().tools().ifPresent(text -> put.accept(key.tools(), text));
         change.sent().resources().ifPresent(text -> put.accept(key.resources(), text));
         // This check comes last, because the edits detect only changes after their own reads.
-        expected.require(store.digest(caller, key), Topic.MCP_SERVER, complete.name());
+        caller.expected()
+                .require(store.digest(caller, key).orElse(ExpectedVersion.NONE), complete.title());
         return edits;
     }
 
@@ -142,6 +143,41 @@ record McpVersionWriter(
                             "a name and a version without white space and Chinese characters,"
                                     + " because they name the service of the server's endpoints"));
         }
+        change.sent()
+                .address()
+                .ifPresent(at -> endpoints.requireValid(change.caller(), service, at));
+    }
+
+    /** Checks all documents before the first write, so that a refusal leaves no history. */
+    private void requireStorable(Change change, Document before, McpSpecification complete) {
+        VersionKey key = change.key();
+        Function<ConfigKey, Document> read = part -> versions.read(change.caller(), part);
+        Stream.of(
+                        Optional.of(store.putDescription(before, key, complete)),
+                        Optional.of(
+                                store.putList(
+                                        read.apply(key.list()), McpServer.of(key.id(), complete))),
+                        change.sent()
+                                .tools()
+                                .map(
+                                        text ->
+                                                store.putPart(
+                                                        read.apply(key.tools()),
+                                                        complete.name(),
+                                                        text)),
+                        change.sent()
+                                .resources()
+                                .map(
+                                        text ->
+                                                store.putPart(
+                                                        read.apply(key.resources()),
+                                                        complete.name(),
+                                                        text)))
+                .<ConfigEdit>flatMap(Optional::stream)
+                .forEach(
+                        edit ->
+                                FaultException.throwIfPresent(
+                                        versions.configs().editor().rules().check(edit, false)));
     }
 
     private boolean isRecent(Configuration config) {
@@ -278,6 +314,10 @@ record McpVersionWriter(
                         .map(left -> store.putList(list, describe(caller, list, left)))
                         .orElseGet(list::remove));
         keys.forEach(key -> edits.addAll(store.removals(caller, key)));
+        if (!caller.expected().isAny()) {
+            caller.expected()
+                    .require(store.wholeDigest(caller, keys.getFirst()), keys.getFirst().id());
+        }
         return edits;
     }
 

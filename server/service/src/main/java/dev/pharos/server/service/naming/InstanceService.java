@@ -251,7 +251,25 @@ public final class InstanceService {
         Instance weighted = known.withWeight(command.weight().orElse(known.weight()));
         FaultException.throwIfPresent(
                 validator.addedMetadata(weighted, command.metadata().orElseGet(TreeMap::new)));
-        return appendOverride(caller, command);
+        CompletionStage<Void> adjusted = appendOverride(caller, command);
+        return caller.isOperatorTool() && command.enabled().orElse(false)
+                ? adjusted.thenCompose(_ -> followRegistration(caller, command))
+                : adjusted;
+    }
+
+    /**
+     * Ends the override of an instance that an operator has switched on again. The override would
+     * otherwise keep the instance on when its client disables it, for example before a shutdown.
+     */
+    private CompletionStage<Void> followRegistration(Caller caller, AdjustOverride command) {
+        return stateMachine
+                .withoutNeedlessEnabling(command.service(), command.target())
+                .thenCompose(
+                        cleanup ->
+                                cleanup.map(one -> writer.append(one, caller.deadline()))
+                                        .orElse(CompletableFuture.completedStage(null)))
+                // The instance is on in any case, and the console shows an override that remains.
+                .exceptionally(_ -> null);
     }
 
     private CompletionStage<Void> appendOverride(Caller caller, AdjustOverride command) {
@@ -575,7 +593,8 @@ public final class InstanceService {
                 : ClientInfo.STANDARD;
     }
 
-    private void requireValid(Caller caller, ServiceName service, List<Instance> instances) {
+    /** Throws if a registration of these instances would be refused as invalid. */
+    public void requireValid(Caller caller, ServiceName service, List<Instance> instances) {
         FaultException.throwIfPresent(validator.service(service));
         for (Instance one : instances) {
             FaultException.throwIfPresent(

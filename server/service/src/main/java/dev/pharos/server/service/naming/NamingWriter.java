@@ -191,10 +191,22 @@ public final class NamingWriter {
     public CompletionStage<Void> append(Caller caller, PersistentCommand command) {
         Supplier<CompletionStage<Void>> appending =
                 () ->
-                        command instanceof Persist persist
-                                ? persist(caller, persist)
-                                : append(command, caller.deadline());
+                        command instanceof PersistentCommand.OfService change
+                                        && !caller.expected().isAny()
+                                ? appendIfUnchanged(caller, change)
+                                : command instanceof Persist persist
+                                        ? persist(caller, persist)
+                                        : append(command, caller.deadline());
         return commands.append(caller, command, () -> requests.during(caller, command, appending));
+    }
+
+    private CompletionStage<Void> appendIfUnchanged(
+            Caller caller, PersistentCommand.OfService change) {
+        var conditional = new PersistentCommand.IfUnchanged(caller.expected(), change);
+        return commands.log()
+                .barrier(caller.deadline())
+                .thenCompose(_ -> OutcomeStages.of(stateMachine.check(conditional)))
+                .thenCompose(_ -> append(conditional, caller.deadline()));
     }
 
     /**

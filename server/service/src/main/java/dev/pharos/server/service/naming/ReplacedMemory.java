@@ -85,6 +85,7 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
                             .map(view -> view.cluster(update.cluster().name()))
                             .map(before -> bytes - update.cluster().bytes() + before.bytes())
                             .orElse(0L);
+            case PersistentCommand.IfUnchanged conditional -> of(conditional.command());
             case PersistentCommand.CreateService _,
                     PersistentCommand.ChangeSetting _,
                     PersistentCommand.Unpersist _,

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.naming;
 
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.IpAddresses;
@@ -87,7 +88,12 @@ public record ServiceCatalogService(
         CompletionStage<Void> updated = appendIfExists(caller, new UpdateCluster(service, cluster));
         return cluster.hasHealthCheck() || !hadHealthCheck
                 ? updated
-                : updated.thenCompose(_ -> markAllHealthy(caller, service, cluster.name()));
+                : updated.thenCompose(
+                        _ ->
+                                markAllHealthy(
+                                        caller.expecting(ExpectedVersion.ANY),
+                                        service,
+                                        cluster.name()));
     }
 
     private CompletionStage<Void> markAllHealthy(
@@ -176,6 +182,13 @@ public record ServiceCatalogService(
             Caller caller, ServiceName service) {
         writer.access().requireRead(caller, service);
         return stateMachine.overrides(service);
+    }
+
+    /** Returns instances with their overrides, and with their digests for a later write. */
+    public CompletionStage<List<NamingStateMachine.Edited>> edited(
+            Caller caller, ServiceName service, List<Instance> instances) {
+        writer.access().requireRead(caller, service);
+        return stateMachine.edited(service, instances);
     }
 
     /**

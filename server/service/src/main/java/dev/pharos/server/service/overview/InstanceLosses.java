@@ -3,6 +3,7 @@ package dev.pharos.server.service.overview;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.PersistentCommand;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -48,6 +49,15 @@ public final class InstanceLosses {
         peaks.values().forEach(all -> all.removeIf(peak -> peak.atMillis() < oldestMillis));
         counts.forEach((service, count) -> add(service, new Peak(count, nowMillis)));
         peaks.values().removeIf(Deque::isEmpty);
+    }
+
+    /** Forgets the peaks of a service after a deliberate deletion, which is no loss. */
+    public synchronized void observe(PersistentCommand command) {
+        switch (command) {
+            case PersistentCommand.RemoveService(ServiceName service) -> peaks.remove(service);
+            case PersistentCommand.Unpersist(ServiceName service, _, _) -> peaks.remove(service);
+            default -> {}
+        }
     }
 
     private void add(ServiceName service, Peak latest) {

@@ -3,9 +3,11 @@ package dev.pharos.server.service.review;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
@@ -22,6 +24,7 @@ import dev.pharos.server.spi.Caller;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -58,9 +61,17 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
      *
      * @param forced selects the configurations whose contents are accepted despite syntax errors
      * @param acceptsBlank whether a text may be blank, as in an import
+     * @param seen the versions that the author has seen, of edited and of copied configurations
      */
     public record Edits(
-            List<ProposedEdit> all, Predicate<ConfigKey> forced, boolean acceptsBlank) {}
+            List<ProposedEdit> all,
+            Predicate<ConfigKey> forced,
+            boolean acceptsBlank,
+            Map<ConfigKey, ExpectedVersion> seen) {
+        public Edits(List<ProposedEdit> all, Predicate<ConfigKey> forced, boolean acceptsBlank) {
+            this(all, forced, acceptsBlank, Map.of());
+        }
+    }
 
     /**
      * Returns the changes that result from the edits, sorted by key. Edits that would change
@@ -82,7 +93,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
             Caller caller, List<ConfigChange> earlier, Edits edits, FormerVersions former) {
         SortedMap<ConfigKey, ConfigChange> changes = new TreeMap<>();
         earlier.forEach(change -> changes.put(change.key(), change));
-        Set<ConfigKey> seen = new HashSet<>();
+        Set<ConfigKey> listed = new HashSet<>();
+        requireSeen(caller, edits);
         for (ProposedEdit edit : edits.all()) {
             ConfigKey key = edit.key();
             Optional<Fault> invalid =
@@ -90,7 +102,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                             ? rules.check(patch, edits.acceptsBlank())
                             : rules.validator().key(key);
             FaultException.throwIfPresent(invalid.map(fault -> naming(key, fault)));
-            if (!seen.add(key)) {
+            if (!listed.add(key)) {
                 throw FaultException.invalid(
                         "changes",
                         new Phrase("{key} is listed twice").with("key", key),
@@ -119,7 +131,13 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                 bytes,
                 BYTES_MAX);
         requireWhole(changes.values());
+        // The second check proves that the plan has read the versions that the author has seen.
+        requireSeen(caller, edits);
         return List.copyOf(changes.values());
+    }
+
+    private void requireSeen(Caller caller, Edits edits) {
+        edits.seen().forEach((key, seen) -> seen.require(configs.digest(caller, key), key));
     }
 
     /** Returns the configurations that have been modified since their changes were planned. */
@@ -128,6 +146,15 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                 .filter(change -> !current(caller, change.key()).equals(change.before()))
                 .map(ConfigChange::key)
                 .toList();
+    }
+
+    /** Returns the digest of a configuration whose main version is the base of this change. */
+    String digestBefore(ConfigChange change) {
+        return rules.stateMachine()
+                .view(change.key())
+                .filter(view -> view.formal().map(Version::of).equals(change.before()))
+                .map(ConfigView::digest)
+                .orElse(ExpectedVersion.NONE);
     }
 
     /** Refuses changes that would damage a skill, a prompt, an MCP server or an agent. */

@@ -10,6 +10,7 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.GrayRelease.AddressRule;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
@@ -145,13 +146,14 @@ public record GrayService(ConfigService configs, ApprovedChanges approved, Names
                                             + " an administrator")
                             .with("key", key));
         }
+        approved.catchUp();
         approved.stopGray(known, key, name);
     }
 
     private ConfigView view(Caller caller, ConfigKey key) {
-        return configs.find(caller, key)
-                .map(EncodedValue::value)
-                .orElseThrow(() -> FaultException.notFound(key));
+        Optional<ConfigView> view = configs.find(caller, key).map(EncodedValue::value);
+        caller.expected().require(view.map(ConfigView::digest).orElse(ExpectedVersion.NONE), key);
+        return view.orElseThrow(() -> FaultException.notFound(key));
     }
 
     private static GrayRelease gray(ConfigView view, String name) {

@@ -143,7 +143,7 @@ public record NamespaceGuard(ReviewLog log, SafeguardCopy copy, BooleanSupplier 
      * Works like {@code AccessControl.identify}, but throws an {@code Unauthenticated} fault if the
      * namespace is protected and the caller is not logged in.
      */
-    Caller requireLogin(Caller caller, Namespace namespace) {
+    public Caller requireLogin(Caller caller, Namespace namespace) {
         Caller known = log.access().identify(caller);
         if (known.user().isEmpty() && isProtected(namespace)) {
             throw FaultException.unauthenticated(

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.review;
 
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -115,6 +116,7 @@ public record ProtectionService(
             Optional<String> color,
             Optional<List<String>> exemptRoles) {
         Caller caller = administrator(given, namespace);
+        requireExpected(caller, namespace);
         Protection before = log.view().protections().get(namespace).orElse(standard(namespace));
         if (!guard.isProtected(namespace)) {
             namespaces.requireKnown(namespace);
@@ -133,6 +135,7 @@ public record ProtectionService(
      */
     public void unprotect(Caller given, Namespace namespace) {
         Caller caller = administrator(given, namespace);
+        requireExpected(caller, namespace);
         if (!guard.isProtected(namespace)) {
             throw FaultException.notFound(
                     new Phrase("protection of the namespace"), namespace.id());
@@ -154,6 +157,20 @@ public record ProtectionService(
         Caller known = guard.requireLogin(caller, namespace);
         log.access().requireAdmin(known, new Phrase("namespaces"));
         return known;
+    }
+
+    /** Returns the digest for an {@link ExpectedVersion}. */
+    public static String digest(Protection protection) {
+        return ExpectedVersion.digestOf(protection.color(), protection.exemptRoles());
+    }
+
+    private void requireExpected(Caller caller, Namespace namespace) {
+        Optional<Protection> found =
+                all(caller).stream().filter(one -> one.namespace().equals(namespace)).findAny();
+        caller.expected()
+                .require(
+                        found.map(ProtectionService::digest).orElse(ExpectedVersion.NONE),
+                        namespace.id());
     }
 
     private static void check(Protection protection) {

@@ -5,6 +5,7 @@ import static dev.pharos.server.spi.StageFailures.await;
 import dev.pharos.core.access.Action;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -26,6 +27,7 @@ import dev.pharos.core.review.ReviewCommand.Revise;
 import dev.pharos.core.review.ReviewCommand.Withdraw;
 import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.service.config.edit.ApprovedChanges;
+import dev.pharos.server.service.config.namespace.NamespaceService;
 import dev.pharos.server.spi.Caller;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +48,8 @@ public record RequestService(
         ChangePlanner planner,
         ApprovedChanges approved,
         RequestPublisher publisher,
-        RequestGray gray) {
+        RequestGray gray,
+        NamespaceService namespaces) {
 
     private static final int TEXT_MAX = 2_000;
 
@@ -95,6 +98,11 @@ public record RequestService(
         return request.status().isUnfinished()
                 ? planner.outdated(caller, request.proposal().changes())
                 : List.of();
+    }
+
+    /** Returns the digest for an {@link ExpectedVersion}. A comment does not change it. */
+    public String digest(ChangeRequest request) {
+        return ExpectedVersion.digestOf(request.revision(), request.status(), gray.rule(request));
     }
 
     /** Returns the operations that the caller can currently perform on a request. */
@@ -156,6 +164,11 @@ public record RequestService(
         }
         Create create = new Create(namespace, proposal(note, changes), 0, log.stamp(known));
         return Optional.of(create(known, create, start));
+    }
+
+    /** Throws if {@link #create} would refuse the edits themselves. Needs no write permission. */
+    public void check(Caller caller, ChangePlanner.Edits edits) {
+        var _ = planner.plan(log.access().identify(caller), List.of(), edits);
     }
 
     /** Returns whether a request of the caller needs the approval of a second user. */
@@ -327,6 +340,7 @@ public record RequestService(
                                             + " approve it first")
                             .with("id", request.namespace().id()));
         }
+        requireNamespace(request);
         int seen = revision.orElse(request.revision());
         boolean isExempt = guard.isExempt(known, request.namespace());
         var begin = new BeginPublication(id, seen, isExempt, log.stamp(known));
@@ -397,10 +411,23 @@ public record RequestService(
                                             + " first")
                             .with("revision", request.revision()));
         }
-        approved.catchUp();
+        requireNamespace(request);
         publisher.requireCurrent(opened.caller(), request);
         gray.release(opened.caller(), request, rule);
         return log.find(id);
+    }
+
+    /**
+     * Refuses a request whose namespace has been deleted, because no list would show its result.
+     */
+    private void requireNamespace(ChangeRequest request) {
+        approved.catchUp();
+        if (!namespaces.isKnown(request.namespace())) {
+            throw request.refusal(
+                    new Phrase(
+                                    "its namespace {id} does not exist. Create the namespace, or withdraw the request")
+                            .with("id", request.namespace().id()));
+        }
     }
 
     /** Ends the gray release of a request. */
@@ -424,7 +451,9 @@ public record RequestService(
         request.proposal()
                 .keys()
                 .forEach(key -> log.access().require(known, action, Resource.of(key)));
-        return new Opened(known, request);
+        caller.expected().require(digest(request), "#" + id);
+        // The expected version belongs to the request, and not to its configurations.
+        return new Opened(known.expecting(ExpectedVersion.ANY), request);
     }
 
     private boolean permits(Caller caller, Action action, ChangeRequest request) {

@@ -36,7 +36,7 @@ public record ReviewLog(
     }
 
     /** Returns all requests with their contents decrypted, oldest first. */
-    Stream<ChangeRequest> requests() {
+    public Stream<ChangeRequest> requests() {
         return view().requests().values().stream().map(request -> request.map(decryption));
     }
 

@@ -104,7 +104,7 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
      * @param hasGray whether the configuration has a gray release now
      * @param part the number of the part of the plan. The steps of one part can be published alone.
      */
-    public record Step(ConfigChange change, Past past, boolean hasGray, int part) {}
+    public record Step(ConfigChange change, Past past, boolean hasGray, String digest, int part) {}
 
     /** A configuration that the plan does not roll back, or rolls back only in part. */
     public record Doubt(ConfigKey key, Unknown why) {}
@@ -339,6 +339,7 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                                 change,
                                 Objects.requireNonNull(byKey.get(change.key())),
                                 hasGray,
+                                planner.digestBefore(change),
                                 draft.steps.size() / PART_SIZE));
             }
             draft.add(own);

@@ -1,6 +1,7 @@
 package dev.pharos.server.service.versioned;
 
 import dev.pharos.core.model.ClientId;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
@@ -83,7 +84,8 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
      * Registers an address as a persistent instance, and removes the service's earlier persistent
      * instances. This is used when a version is published with a fixed address.
      */
-    public void replace(Caller caller, ServiceName service, Instance.Address address) {
+    public void replace(Caller author, ServiceName service, Instance.Address address) {
+        Caller caller = author.expecting(ExpectedVersion.ANY);
         Instance instance = Instance.at(service, address).withEphemeral(false);
         ServiceDefinition definition =
                 ServiceDefinition.DEFAULT.withClusters(
@@ -97,6 +99,13 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
         }
         StageFailures.await(instances.register(caller, service, instance));
         deregister(caller, service, former);
+    }
+
+    /** Throws if {@link #replace} would refuse the address. */
+    public void requireValid(Caller caller, ServiceName service, Instance.Address address) {
+        FaultException.throwIfPresent(catalog.validator().createdService(service));
+        instances.requireValid(
+                caller, service, List.of(Instance.at(service, address).withEphemeral(false)));
     }
 
     /** Registers the addresses of a client. A gRPC client's earlier addresses are replaced. */
@@ -161,7 +170,8 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
     }
 
     /** Removes the endpoint service of a version, unless clients still have instances in it. */
-    public void remove(Caller caller, ServiceName service) {
+    public void remove(Caller author, ServiceName service) {
+        Caller caller = author.expecting(ExpectedVersion.ANY);
         try {
             deregister(caller, service, given(service));
             StageFailures.await(catalog.remove(caller, service));

@@ -5,6 +5,7 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Stores MCP servers, agents, skills and prompts as configurations, in the same layout as Nacos 3.
@@ -152,8 +154,24 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs) {
         }
     }
 
+    /**
+     * Returns the digest of a server, an agent, a skill or a prompt, for an {@link
+     * ExpectedVersion}. The digest covers these configurations.
+     */
+    public static String digest(Stream<Configuration> parts) {
+        List<String> all =
+                parts.map(one -> one.key() + " " + one.content().md5()).sorted().toList();
+        return all.isEmpty() ? ExpectedVersion.NONE : ExpectedVersion.digestOf(all);
+    }
+
+    /** The plan has compared the expected version, which belongs to no single configuration. */
     private void write(Caller caller, List<ConfigEdit> edits) {
-        StageFailures.await(configs.editor().write(caller, edits, ConfigEditor.Options.GENERATED));
+        StageFailures.await(
+                configs.editor()
+                        .write(
+                                caller.expecting(ExpectedVersion.ANY),
+                                edits,
+                                ConfigEditor.Options.GENERATED));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.pharos.server.service.webhook;
 
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.core.webhook.WebhookEvent;
 import dev.pharos.server.spi.client.EncodedValue;
@@ -8,11 +9,11 @@ import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.state.NamingStateMachine;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -42,7 +43,7 @@ public final class ServiceEvents {
      * The time at which each service lost its last healthy and enabled instance, or {@link #USABLE}
      * if it still has such an instance. Services that have never had an instance are not included.
      */
-    private final Map<ServiceName, Long> downSince = new HashMap<>();
+    private final Map<ServiceName, Long> downSince = new ConcurrentHashMap<>();
 
     /**
      * The grace periods during which no outage of a service is reported.
@@ -69,6 +70,13 @@ public final class ServiceEvents {
         this.cluster = cluster;
         this.delays = delays;
         this.startMillis = startMillis;
+        // A service that somebody has deleted is not down.
+        naming.addCommandListener(
+                command -> {
+                    if (command instanceof PersistentCommand.RemoveService(ServiceName service)) {
+                        downSince.remove(service);
+                    }
+                });
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.pharos.server.service.webhook;
 
 import static dev.pharos.server.spi.StageFailures.await;
 
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -103,12 +104,13 @@ public record WebhookService(
     }
 
     public void remove(Caller caller, String name) {
+        var _ = find(caller, name);
         await(writer.append(caller, new WebhookCommand.Remove(name)));
     }
 
     /**
      * Sends a test message from this node immediately. Returns the reason for a failure, or empty
-     * if the message was accepted.
+     * if the message was accepted. The result enters the status of the webhook.
      */
     public Optional<Phrase> test(Caller caller, String name) {
         Webhook webhook = find(caller, name);
@@ -121,15 +123,24 @@ public record WebhookService(
                         Optional.empty(),
                         Map.of("user", caller.user()));
         await(audit.record(caller, new Phrase("test-webhook name={name}").with("name", name)));
-        return sender.send(webhook, List.of(event)).map(WebhookSender.Failure::phrase);
+        Optional<Phrase> failure =
+                sender.send(webhook, List.of(event)).map(WebhookSender.Failure::phrase);
+        // The number 0 belongs to no queued event, so the queue stays as it is.
+        WebhookLog.succeeds(
+                log.log()
+                        .append(
+                                new WebhookCommand.RecordAttempt(
+                                        name,
+                                        0,
+                                        failure.map(Phrase::encode),
+                                        log.runtime().millis())));
+        return failure;
     }
 
     private Webhook find(Caller caller, String name) {
-        return list(caller)
-                .entries()
-                .get(name)
-                .map(WebhookView.Entry::webhook)
-                .orElseThrow(() -> FaultException.notFound(new Phrase("webhook"), name));
+        Optional<Webhook> found = list(caller).entries().get(name).map(WebhookView.Entry::webhook);
+        caller.expected().require(found.map(Webhook::digest).orElse(ExpectedVersion.NONE), name);
+        return found.orElseThrow(() -> FaultException.notFound(new Phrase("webhook"), name));
     }
 
     private void save(Caller caller, Webhook before, Values values, boolean isNew) {

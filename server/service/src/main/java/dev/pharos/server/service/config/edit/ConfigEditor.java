@@ -79,7 +79,8 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
 
     /**
      * Writes edits of one namespace, without a change request. Fails with {@code Conflict} if a
-     * condition is not met.
+     * condition is not met. If the caller expects a version, it must be the version of the edited
+     * configurations.
      *
      * <p>The write is atomic only if all members are known to have feature level 3. Otherwise the
      * edits are written one by one, in the given order, and a failure leaves the earlier edits in
@@ -117,7 +118,17 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
      */
     CompletionStage<Void> writeApproved(
             Caller caller, Author author, List<ConfigEdit> edits, long publication) {
-        return append(caller, author, resolve(edits), publication);
+        return append(caller, author, resolve(unlessChanged(caller, edits)), publication);
+    }
+
+    private List<ConfigEdit> unlessChanged(Caller caller, List<ConfigEdit> edits) {
+        return caller.expected().isAny()
+                ? edits
+                : SeenConfigs.conditional(
+                        edits,
+                        caller.expected(),
+                        rules.stateMachine(),
+                        gate.refusal(FeatureLevel.GRAY_CONDITIONS).isEmpty());
     }
 
     /**
@@ -138,7 +149,7 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
 
     private CompletionStage<Void> attempt(
             Caller caller, List<ConfigEdit> edits, Options options, int attemptsLeft) {
-        if (edits.stream().noneMatch(Patch.class::isInstance)) {
+        if (edits.stream().noneMatch(Patch.class::isInstance) && caller.expected().isAny()) {
             return checkAndAppend(caller, edits, options);
         }
         var appended =
@@ -191,7 +202,7 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
         Author author =
                 admitted.author(
                         namesAuthor ? options.author() : log.access().identify(admitted).user());
-        List<Resolved> resolved = resolve(edits);
+        List<Resolved> resolved = resolve(unlessChanged(caller, edits));
         if (options.isGenerated() || !log.guard().checksSyntax(namespace)) {
             return append(admitted, author, resolved, 0);
         }

@@ -229,7 +229,10 @@ public record EditRules(
             ConfigContent stored = base.get().content();
             String md5 = patch.text().isPresent() ? Expected.ANY_CONTENT : stored.md5();
             Expected ofContent = patch.expected().orElse(new Expected(md5, true));
-            expected = ofContent.andMetadata(stored.type(), base.get().metadata());
+            expected =
+                    ofContent.metadataDigest().isPresent()
+                            ? ofContent
+                            : ofContent.andMetadata(stored.type(), base.get().metadata());
         }
         return new Replace(
                 patch.key(), applied.content(), applied.metadata(), Optional.of(expected));

@@ -7,6 +7,7 @@ import dev.pharos.core.config.ConfigCommand.RemoveNamespace;
 import dev.pharos.core.config.ConfigCommand.UpdateNamespace;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.config.NamespaceDefinition;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -115,7 +117,30 @@ public record NamespaceService(
             Caller caller, Namespace namespace, String name, String desc) {
         log.access().requireAdmin(caller, new Phrase("namespaces"));
         var update = new UpdateNamespace(namespace, name, desc, runtime.millis());
-        return appendIfValid(caller, name, desc, update);
+        return unlessChanged(caller, namespace, () -> appendIfValid(caller, name, desc, update));
+    }
+
+    /** Returns the digest for an {@link ExpectedVersion}. */
+    public String digest(NamespaceDefinition definition) {
+        return ExpectedVersion.digestOf(
+                definition.name(), definition.desc(), isEmpty(definition.namespace()));
+    }
+
+    private CompletionStage<Void> unlessChanged(
+            Caller caller, Namespace namespace, Supplier<CompletionStage<Void>> write) {
+        if (caller.expected().isAny()) {
+            return write.get();
+        }
+        return log.barrier(caller.deadline())
+                .thenRun(
+                        () ->
+                                caller.expected()
+                                        .require(
+                                                find(namespace)
+                                                        .map(this::digest)
+                                                        .orElse(ExpectedVersion.NONE),
+                                                namespace.id()))
+                .thenCompose(_ -> write.get());
     }
 
     /**
@@ -125,7 +150,14 @@ public record NamespaceService(
     public CompletionStage<Void> remove(Caller caller, Namespace namespace) {
         log.access().requireAdmin(caller, new Phrase("namespaces"));
         stateMachine.requireCaughtUp();
-        return log.guard().ready().thenCompose(_ -> removeUnlessProtected(caller, namespace));
+        return log.guard()
+                .ready()
+                .thenCompose(
+                        _ ->
+                                unlessChanged(
+                                        caller,
+                                        namespace,
+                                        () -> removeUnlessProtected(caller, namespace)));
     }
 
     private CompletionStage<Void> removeUnlessProtected(Caller caller, Namespace namespace) {
@@ -195,6 +227,11 @@ public record NamespaceService(
                 ? log.append(caller, command)
                 : OutcomeStages.refused(
                         new Fault.TooLarge("namespaceDesc", desc.length(), DESC_MAX));
+    }
+
+    /** Returns whether a namespace was created, or has configurations or services. */
+    public boolean isKnown(Namespace namespace) {
+        return !isEmpty(namespace) || findAny(namespace).isPresent();
     }
 
     /**

@@ -63,7 +63,11 @@ public record ConfigCompareService(
                 .filter(key -> !isInternal(key) && !isInternal(in(target, key)))
                 .filter(key -> isReadable(caller, key) && isReadable(caller, in(target, key)))
                 .map(key -> pair(key, in(target, key)))
-                .filter(pair -> pair.source().isPresent() || pair.target().isPresent())
+                .filter(
+                        pair ->
+                                pair.source().isPresent()
+                                        || pair.target().isPresent()
+                                        || pair.hasGray())
                 .toList();
     }
 
@@ -84,6 +88,6 @@ public record ConfigCompareService(
     }
 
     private ConfigPair pair(ConfigKey source, ConfigKey target) {
-        return ConfigPair.of(source, stateMachine.formal(source), stateMachine.formal(target));
+        return ConfigPair.of(source, stateMachine.view(source), stateMachine.view(target));
     }
 }

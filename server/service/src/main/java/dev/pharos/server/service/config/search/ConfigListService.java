@@ -1,6 +1,8 @@
 package dev.pharos.server.service.config.search;
 
+import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
@@ -13,7 +15,9 @@ import dev.pharos.server.state.ConfigStateMachine;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Searches configurations by substrings of their fields, ignoring case. It can also find deleted
@@ -52,11 +56,7 @@ public record ConfigListService(
                 .filter(one -> apps.test(one.metadata().app().orElse("")))
                 .filter(one -> tags.test(one.metadata().joinedTags().orElse("")))
                 .filter(one -> !filter.grayOnly() || grayCount(one.key()) > 0)
-                .filter(
-                        one ->
-                                filter.text().isEmpty()
-                                        || (!one.key().isCipher()
-                                                && texts.test(one.content().text())))
+                .filter(one -> filter.text().isEmpty() || hasText(one, texts))
                 .toList();
     }
 
@@ -83,7 +83,27 @@ public record ConfigListService(
      * must come from a search result.
      */
     public int grayCount(ConfigKey key) {
-        return stateMachine.view(key).map(view -> view.grays().size()).orElse(0);
+        return grays(key).size();
+    }
+
+    /** Returns the digest of a search result, even if that result is no longer current. */
+    public String digest(Configuration found) {
+        return new ConfigView(found.key(), Optional.of(found), grays(found.key()), 0).digest();
+    }
+
+    private List<GrayRelease> grays(ConfigKey key) {
+        return stateMachine.view(key).map(ConfigView::grays).orElse(List.of());
+    }
+
+    /** Searches the main version and the gray releases. Secrets are never searched. */
+    private boolean hasText(Configuration config, Predicate<String> texts) {
+        return Stream.concat(
+                        Stream.of(config.content()),
+                        grays(config.key()).stream().map(GrayRelease::content))
+                .anyMatch(
+                        one ->
+                                TextSearchService.isPlain(config.key(), one)
+                                        && texts.test(one.text()));
     }
 
     private static Predicate<ConfigKey> keys(Filter filter) {

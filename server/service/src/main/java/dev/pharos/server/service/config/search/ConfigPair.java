@@ -2,8 +2,10 @@ package dev.pharos.server.service.config.search;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.server.service.config.ConfigAttributes;
 import dev.pharos.server.service.config.ConfigName;
 import dev.pharos.server.spi.JsonWord;
@@ -13,11 +15,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The configurations with the same name in two namespaces. Gray releases are not included.
+ * The configurations with the same name in two namespaces. Gray releases are not compared.
  *
  * @param state a missing configuration exists only in the source, and an extra configuration only
  *     in the target
  * @param differences empty if the source or the target is missing
+ * @param hasGray whether one of the two has a gray release
+ * @param sourceDigest the digest for fromDigest in a change request
+ * @param targetDigest the digest for baseDigest in a change request
  * @param metadataOnly whether the configurations differ, but their contents are equal
  */
 public record ConfigPair(
@@ -25,6 +30,9 @@ public record ConfigPair(
         State state,
         List<Part> differences,
         boolean metadataOnly,
+        boolean hasGray,
+        Optional<String> sourceDigest,
+        Optional<String> targetDigest,
         Optional<ComparedConfig> source,
         Optional<ComparedConfig> target) {
     /** How the target differs from the source. */
@@ -71,10 +79,12 @@ public record ConfigPair(
         }
     }
 
-    static ConfigPair of(
-            ConfigKey key, Optional<Configuration> source, Optional<Configuration> target) {
+    static ConfigPair of(ConfigKey key, Optional<ConfigView> from, Optional<ConfigView> to) {
+        Optional<Configuration> source = from.flatMap(ConfigView::formal);
+        Optional<Configuration> target = to.flatMap(ConfigView::formal);
         List<Part> parts = List.of();
-        State state = source.isEmpty() ? State.EXTRA : State.MISSING;
+        State state =
+                source.isPresent() ? State.MISSING : target.isPresent() ? State.EXTRA : State.SAME;
         if (source.isPresent() && target.isPresent()) {
             parts = differingParts(source.get(), target.get());
             state = parts.isEmpty() ? State.SAME : State.DIFFERENT;
@@ -84,6 +94,9 @@ public record ConfigPair(
                 state,
                 parts,
                 !parts.isEmpty() && !parts.contains(Part.CONTENT),
+                Stream.concat(from.stream(), to.stream()).anyMatch(one -> !one.grays().isEmpty()),
+                Optional.of(from.map(ConfigView::digest).orElse(ExpectedVersion.NONE)),
+                Optional.of(to.map(ConfigView::digest).orElse(ExpectedVersion.NONE)),
                 source.map(ComparedConfig::of),
                 target.map(ComparedConfig::of));
     }

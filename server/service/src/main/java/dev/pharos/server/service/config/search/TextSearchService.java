@@ -2,8 +2,8 @@ package dev.pharos.server.service.config.search;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.access.Action;
+import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigView;
-import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -19,13 +19,14 @@ import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.text.LineSearch;
 import dev.pharos.server.text.LineSearch.Lines;
 import dev.pharos.server.text.LineSearch.MatchingLine;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Searches the data ids and contents of all namespaces for a text or a property key. It scans the
- * main (non-gray) versions directly, because an index would double the memory use.
+ * main versions and the gray releases directly, because an index would double the memory use.
  *
  * <p>Errors are reported as in {@link ConfigService}. The class is thread-safe. Do not call it on
  * an event loop, because it may scan all contents.
@@ -41,12 +42,14 @@ public record TextSearchService(
     /**
      * A configuration that has the text in its data id, in its content, or in both.
      *
+     * @param gray the name of the gray release that has the text. It is absent for a main version.
      * @param inDataId whether the data id contains the text
      * @param lineCount the number of matching lines
      * @param lines the first matching lines
      */
     public record TextHit(
             @JsonUnwrapped ConfigKey key,
+            Optional<String> gray,
             String type,
             boolean inDataId,
             int lineCount,
@@ -55,8 +58,12 @@ public record TextSearchService(
     /**
      * One page of search results. The total number of results is unknown, because the search stops
      * when the page is full.
+     *
+     * @param encryptedCount the number of configurations whose contents were not searched, because
+     *     they are secret or encrypted
      */
-    public record TextSearch(long pageNumber, boolean hasMore, List<TextHit> pageItems) {}
+    public record TextSearch(
+            long pageNumber, boolean hasMore, long encryptedCount, List<TextHit> pageItems) {}
 
     /** Returns the hits that the caller may read, ordered by namespace, group and data id. */
     public TextSearch search(
@@ -64,23 +71,58 @@ public record TextSearchService(
         stateMachine.requireCaughtUp();
         namespace.ifPresent(one -> namespaces.requireReadable(caller, one));
         LineSearch search = new LineSearch(checked(text));
-        long toSkip = (page.number() - 1) * page.size();
-        List<TextHit> hits = new ArrayList<>();
-        for (EncodedValue<ConfigView> view :
-                namespace.map(stateMachine::configs).orElseGet(stateMachine::configs)) {
-            Optional<Configuration> formal = view.value().formal();
-            if (formal.isEmpty() || !isHit(caller, search, formal.get())) {
-                continue;
-            }
-            if (toSkip > 0) {
-                toSkip--;
-            } else if (hits.size() < page.size()) {
-                hits.add(hit(search, formal.get()));
-            } else {
-                return new TextSearch(page.number(), true, hits);
-            }
+        var views = namespace.map(stateMachine::configs).orElseGet(stateMachine::configs);
+        Predicate<ConfigKey> mayRead = key -> access.permits(caller, Action.READ, Resource.of(key));
+        List<TextHit> hits =
+                views.stream()
+                        .flatMap(view -> contents(view.value()))
+                        .filter(one -> one.matches(search) && mayRead.test(one.key()))
+                        .skip((page.number() - 1) * page.size())
+                        .limit(page.size() + 1L)
+                        .map(one -> one.hit(search))
+                        .toList();
+        long encrypted =
+                views.stream()
+                        .map(EncodedValue::value)
+                        .filter(
+                                view ->
+                                        contents(view)
+                                                .anyMatch(
+                                                        one -> !isPlain(one.key(), one.content())))
+                        .filter(view -> mayRead.test(view.key()))
+                        .count();
+        return new TextSearch(
+                page.number(),
+                hits.size() > page.size(),
+                encrypted,
+                hits.stream().limit(page.size()).toList());
+    }
+
+    private static Stream<Content> contents(ConfigView view) {
+        return Stream.concat(
+                view.formal().stream()
+                        .map(one -> new Content(view.key(), Optional.empty(), one.content())),
+                view.grays().stream()
+                        .map(
+                                one ->
+                                        new Content(
+                                                view.key(),
+                                                Optional.of(one.rule().name()),
+                                                one.content())));
+    }
+
+    /** The content of a main version or of a gray release. */
+    private record Content(ConfigKey key, Optional<String> gray, ConfigContent content) {
+        boolean matches(LineSearch search) {
+            return (gray.isEmpty() && search.isInName(key.dataId()))
+                    || (isPlain(key, content) && search.isIn(content.text()));
         }
-        return new TextSearch(page.number(), false, hits);
+
+        TextHit hit(LineSearch search) {
+            Lines lines = isPlain(key, content) ? search.lines(content.text()) : Lines.NONE;
+            boolean inDataId = search.isInName(key.dataId());
+            return new TextHit(key, gray, content.type(), inDataId, lines.count(), lines.first());
+        }
     }
 
     private static String checked(String text) {
@@ -91,24 +133,11 @@ public record TextSearchService(
         return text;
     }
 
-    private boolean isHit(Caller caller, LineSearch search, Configuration config) {
-        return (search.isInName(config.key().dataId())
-                        || (isPlain(config) && search.isIn(config.content().text())))
-                && access.permits(caller, Action.READ, Resource.of(config.key()));
-    }
-
-    private static TextHit hit(LineSearch search, Configuration config) {
-        Lines lines = isPlain(config) ? search.lines(config.content().text()) : Lines.NONE;
-        boolean inDataId = search.isInName(config.key().dataId());
-        return new TextHit(
-                config.key(), config.content().type(), inDataId, lines.count(), lines.first());
-    }
-
     /**
      * Returns whether a content is unencrypted and may be searched. A match in cipher text would be
      * meaningless, and a match in decrypted text would show a secret.
      */
-    private static boolean isPlain(Configuration config) {
-        return !config.key().isCipher() && config.content().encryptedKey().isEmpty();
+    static boolean isPlain(ConfigKey key, ConfigContent content) {
+        return !key.isCipher() && content.encryptedKey().isEmpty();
     }
 }

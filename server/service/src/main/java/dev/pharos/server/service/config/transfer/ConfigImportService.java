@@ -8,6 +8,7 @@ import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
@@ -43,22 +45,19 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
 
     /** Decides what an import does with configurations that already exist. */
     public enum ImportPolicy {
-        /**
-         * Stops at the first existing configuration. The configurations that were imported before
-         * it are kept.
-         */
+        /** Stops at the first existing configuration. See {@link Target#followsNacos}. */
         ABORT,
         SKIP,
         OVERWRITE
     }
 
     /**
-     * A configuration to import. If the entry replaces an existing configuration, fields that are
-     * not set in the entry keep their old values.
+     * A configuration to import.
      *
      * @param type the content type, or an empty string if not given. A new configuration then gets
      *     the type that its file extension suggests.
      * @param encryptedKey the encrypted data key, or an empty string if not given
+     * @param hasMetadata whether the source records the metadata, so that an absent field is empty
      */
     public record Entry(
             String group,
@@ -66,7 +65,8 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
             String text,
             String type,
             String encryptedKey,
-            ConfigMetadata metadata) {
+            ConfigMetadata metadata,
+            boolean hasMetadata) {
         /**
          * Creates an entry that copies an existing configuration to the given group and data id.
          */
@@ -77,7 +77,8 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
                     config.content().text(),
                     config.content().type(),
                     config.content().encryptedKey(),
-                    config.metadata().withoutEmpty());
+                    config.metadata().withoutEmpty(),
+                    true);
         }
     }
 
@@ -85,8 +86,27 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
      * The destination of an import.
      *
      * @param user the user to record as the author, or an empty string for the caller
+     * @param followsNacos whether the import behaves as in Nacos. It then writes the entries before
+     *     the first existing configuration, and keeps the fields that an entry lacks.
      */
-    public record Target(Namespace namespace, ImportPolicy policy, String user) {}
+    public record Target(
+            Namespace namespace, ImportPolicy policy, String user, boolean followsNacos) {
+        /** Creates the target of one of Nacos' routes. */
+        public Target(Namespace namespace, ImportPolicy policy, String user) {
+            this(namespace, policy, user, true);
+        }
+    }
+
+    /**
+     * The preview of an import.
+     *
+     * @param seen the version of each readable configuration that the import would write
+     * @param digest covers the entries, their actions and these versions
+     */
+    public record Plan(
+            List<ImportStep> steps, Map<ConfigKey, ExpectedVersion> seen, String digest) {
+        public static final Plan EMPTY = new Plan(List.of(), Map.of(), ExpectedVersion.NONE);
+    }
 
     /**
      * Observes the progress of an import, and can stop it. It is called on the thread that runs the
@@ -135,9 +155,14 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
      * stored, for example because the node accepts no writes or the caller has no permission.
      */
     public Report store(Caller caller, Target target, List<Entry> entries, Progress progress) {
-        Import run = new Import(caller, target);
+        List<ImportStep> steps = choose(caller, target, entries);
+        Import run =
+                new Import(
+                        caller,
+                        target,
+                        caller.expected().isAny() ? Map.of() : plan(caller, target, steps).seen());
         List<Patch> wanted = new ArrayList<>();
-        for (ImportStep step : choose(caller, target, entries)) {
+        for (ImportStep step : steps) {
             step.edit().ifPresentOrElse(wanted::add, () -> run.reportLeftOut(step));
         }
         List<List<Patch>> units = internal().units(wanted);
@@ -162,10 +187,33 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
      *
      * <p>Throws a {@code FaultException} if this node cannot determine which configurations exist.
      */
-    public List<ImportStep> preview(Caller caller, Target target, List<Entry> entries) {
-        return choose(caller, target, entries).stream()
-                .map(step -> step.edit().map(edit -> preview(caller, edit)).orElse(step))
-                .toList();
+    public Plan preview(Caller caller, Target target, List<Entry> entries) {
+        return plan(caller, target, choose(caller, target, entries));
+    }
+
+    /** Throws if the caller expects the digest of another preview. */
+    private Plan plan(Caller caller, Target target, List<ImportStep> chosen) {
+        Map<ConfigKey, ExpectedVersion> seen = new TreeMap<>();
+        List<ImportStep> steps = new ArrayList<>();
+        List<String> digests = new ArrayList<>();
+        for (ImportStep step : chosen) {
+            ConfigKey key = step.name().in(target.namespace());
+            // A digest would let a caller without read permission check guesses about a content.
+            if (step.edit().isPresent() && configs.mayRead(caller, key)) {
+                seen.put(key, new ExpectedVersion(configs.digest(caller, key)));
+            }
+            ImportStep shown = step.edit().map(edit -> preview(caller, edit)).orElse(step);
+            steps.add(shown);
+            digests.add(
+                    ExpectedVersion.digestOf(
+                            key,
+                            shown.action(),
+                            shown.edit(),
+                            seen.getOrDefault(key, ExpectedVersion.ANY)));
+        }
+        String digest = ExpectedVersion.digestOf(digests);
+        caller.expected().require(digest, target.namespace().id());
+        return new Plan(steps, seen, digest);
     }
 
     private ImportStep preview(Caller caller, Patch edit) {
@@ -242,6 +290,16 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
                 steps.add(ImportStep.writing(edit(target, entry), Action.CREATE));
             }
         }
+        if (isAborted && !target.followsNacos()) {
+            steps.replaceAll(
+                    step ->
+                            step.edit()
+                                    .map(
+                                            edit ->
+                                                    ImportStep.leavingOut(
+                                                            edit.key(), Action.UNREACHED, STOPPED))
+                                    .orElse(step));
+        }
         return internal()
                 .keepingWhole(
                         entries.stream().map(entry -> edit(target, entry)).toList(),
@@ -290,6 +348,7 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
     private final class Import {
         private final Caller caller;
         private final Target target;
+        private final Map<ConfigKey, ExpectedVersion> seen;
         private final List<NotStored> failed = new ArrayList<>();
         private final List<NotStored> skipped = new ArrayList<>();
         private int stored;
@@ -301,7 +360,8 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
          */
         private Optional<Fault> obstacle = Optional.empty();
 
-        Import(Caller caller, Target target) {
+        Import(Caller caller, Target target, Map<ConfigKey, ExpectedVersion> seen) {
+            this.seen = seen;
             this.caller = caller;
             this.target = target;
         }
@@ -351,11 +411,27 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
             try {
                 var options = new ConfigEditor.Options(target.user(), true);
                 return configs.editor()
-                        .write(caller, List.<ConfigEdit>copyOf(edits), options)
+                        .write(
+                                caller.expecting(expected(edits)),
+                                List.<ConfigEdit>copyOf(edits),
+                                options)
                         .toCompletableFuture();
             } catch (FaultException e) {
                 return CompletableFuture.failedFuture(e);
             }
+        }
+
+        private ExpectedVersion expected(List<Patch> edits) {
+            List<String> digests =
+                    edits.stream()
+                            .map(
+                                    edit ->
+                                            seen.getOrDefault(edit.key(), ExpectedVersion.ANY)
+                                                    .digest())
+                            .toList();
+            return digests.contains("")
+                    ? ExpectedVersion.ANY
+                    : new ExpectedVersion(String.join(",", digests));
         }
 
         private void reportRefused(ConfigKey key, Fault fault) {
@@ -396,10 +472,29 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
                 Optional.of(configs.internal().copied(key(target, entry), entry.text())),
                 Optional.of(entry.type()).filter(type -> !type.isEmpty()),
                 Optional.of(entry.encryptedKey()).filter(dataKey -> !dataKey.isEmpty()),
-                entry.metadata(),
+                entry.hasMetadata() && !target.followsNacos()
+                        ? clearingAbsent(entry.metadata(), key(target, entry))
+                        : entry.metadata(),
                 target.policy() == ImportPolicy.OVERWRITE
                         ? Optional.empty()
                         : Optional.of(Expected.NOTHING));
+    }
+
+    /** Adds an empty value for each field that only the stored configuration has. */
+    private ConfigMetadata clearingAbsent(ConfigMetadata given, ConfigKey key) {
+        ConfigMetadata stored =
+                configs.internal()
+                        .stored()
+                        .formal(key)
+                        .map(Configuration::metadata)
+                        .orElse(ConfigMetadata.NONE);
+        return new ConfigMetadata(
+                given.app().or(() -> stored.app().map(_ -> "")),
+                given.tags().or(() -> stored.tags().map(_ -> List.of())),
+                given.desc().or(() -> stored.desc().map(_ -> "")),
+                given.use(),
+                given.effect(),
+                given.schema());
     }
 
     private static ConfigKey key(Target target, Entry entry) {

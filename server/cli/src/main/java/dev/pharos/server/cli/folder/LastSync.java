@@ -1,0 +1,100 @@
+package dev.pharos.server.cli.folder;
+
+import static dev.pharos.core.config.ConfigContent.NO_MD5;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.sync.SyncedConfig;
+import dev.pharos.server.api.review.SyncEndpoints.SyncRecords;
+import dev.pharos.server.api.review.SyncEndpoints.Synced;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.service.encryption.KeyFile;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The versions in which the last sync has left a namespace. A configuration has <i>drifted</i> if
+ * somebody has changed it since then, and no pull has brought that change into the folder.
+ */
+public record LastSync(Namespace namespace, SortedMap<ConfigKey, SyncedConfig> records) {
+    private static final String PATH = "/config/sync";
+
+    /** Stands for the md5 of a secret, with which a reader could check guesses of the content. */
+    private static final String SECRET = "secret";
+
+    /** This many records fit into one request. */
+    private static final int BATCH = 5_000;
+
+    public static LastSync read(OpsClient ops, Namespace namespace) throws IOException {
+        SortedMap<ConfigKey, SyncedConfig> records = new TreeMap<>();
+        for (Synced one :
+                ops.readIfKnown(PATH, query(namespace))
+                        .map(data -> data.list("configs", Synced.class))
+                        .orElse(List.of())) {
+            ConfigKey key = one.name().in(namespace);
+            records.put(key, new SyncedConfig(key, one.md5(), one.request()));
+        }
+        return new LastSync(namespace, records);
+    }
+
+    /** Returns the md5 that a record or the index of a folder may have for a content. */
+    static String md5(ConfigKey key, Optional<ConfigContent> content) {
+        return content.map(one -> KeyFile.isSecretInClear(key, one) ? SECRET : one.md5())
+                .orElse(NO_MD5);
+    }
+
+    String md5(ConfigKey key) {
+        return records.containsKey(key) ? records.get(key).md5() : NO_MD5;
+    }
+
+    /** Returns whether neither the node nor the folder knows any earlier version. */
+    boolean isUnknownTo(FolderIndex index) {
+        return records.isEmpty() && !index.hasPulled(namespace);
+    }
+
+    /** Returns whether a configuration has drifted. An existing secret always counts as drifted. */
+    boolean hasDrifted(ConfigKey key, Optional<ConfigContent> stored, FolderIndex index) {
+        String found = stored.map(ConfigContent::md5).orElse(NO_MD5);
+        // A pull counts only until the next sync. Otherwise a rollback to the pulled version would
+        // go unnoticed.
+        Optional<String> pulled =
+                index.pulled(key)
+                        .filter(one -> one.synced().equals(md5(key)))
+                        .map(FolderIndex.Pulled::md5);
+        return !isUnknownTo(index) && !found.equals(pulled.orElse(md5(key)));
+    }
+
+    /**
+     * Returns the newest unfinished change request that a sync has made for these configurations.
+     */
+    public Optional<Long> request(Predicate<ConfigKey> isSelected) {
+        return records.values().stream()
+                .filter(one -> one.request() != 0 && isSelected.test(one.key()))
+                .map(SyncedConfig::request)
+                .max(Long::compare);
+    }
+
+    /** Sends the records that differ from the last sync. */
+    public void replace(OpsClient ops, List<SyncedConfig> now) throws IOException {
+        List<Synced> changed =
+                now.stream()
+                        .filter(one -> !one.equals(records.get(one.key())))
+                        .map(Synced::of)
+                        .toList();
+        for (int from = 0; from < changed.size(); from += BATCH) {
+            var part =
+                    new SyncRecords(changed.subList(from, Math.min(from + BATCH, changed.size())));
+            ops.post(PATH, query(namespace), part, "config sync DIR");
+        }
+    }
+
+    private static Map<String, String> query(Namespace namespace) {
+        return Map.of("namespaceId", namespace.id());
+    }
+}
